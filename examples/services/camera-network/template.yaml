@@ -6,8 +6,13 @@ instances: /camera-network
 
 # Give each enterprise its own pools. The subnets lie in the block of its site.
 allocate:
-  - {leaf: vlan, pool: "{$label.vlans}"}
-  - {leaf: subnet, pool: "{$label.subnets}", length: 28}
+  - leaf: vlan
+    pool: "{$label.vlans}"
+    skip: ["{$fabric/vlan/id}", "{$inventory/site[name = $instance/site]/vlan/id}"]
+  - leaf: subnet
+    pool: "{$label.subnets}"
+    length: 28
+    skip: "{$inventory/site[name = $instance/site]/prefix/cidr}"
 
 targets:
   core: {model: aether, version: 2.1.0, name: "{$enterprise}"}

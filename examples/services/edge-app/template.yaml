@@ -6,7 +6,7 @@ instances: /edge-app
 
 # Give each enterprise its own pool, from the addresses of its clusters' load balancers.
 allocate:
-  - {leaf: address, pool: "{$label.addresses}"}
+  - {leaf: address, pool: "{$label.addresses}", skip: "{$core/application[contains(address, '/32')]/address}"}
 
 targets:
   core: {model: aether, version: 2.1.0, name: "{$enterprise}"}

@@ -1,9 +1,9 @@
-# One instance reaches four targets. Of the two ports, only the trunk gets the VLAN.
+# One instance reaches four targets. Of the two ports, only the trunk gets the VLAN. Allocation skips what is in use.
 targets:
   acme-camera-network:
     model: camera-network
     version: 1.0.0
-    labels: {enterprise: acme, vlans: 900..949, subnets: 10.0.3.128/25}
+    labels: {enterprise: acme, vlans: 899..949, subnets: 10.0.3.0/24}
   acme:
     model: aether
     version: 2.1.0
@@ -17,7 +17,7 @@ targets:
     model: fabric
     version: 1.0.0
     config:
-      vlan: [{id: 100}]
+      vlan: [{id: 100}, {id: 899}]
       switch:
         - name: leaf1
           role: leaf
@@ -32,7 +32,7 @@ targets:
     version: 1.0.0
     config:
       organisation: [{name: acme, domain: example.org}]
-      site: [{name: berlin, organisation: acme, block: 10.0.0.0/22}]
+      site: [{name: berlin, organisation: acme, block: 10.0.0.0/22, prefix: [{name: office, cidr: 10.0.3.0/25}]}]
   edge:
     model: lifecycle
     version: 1.0.0

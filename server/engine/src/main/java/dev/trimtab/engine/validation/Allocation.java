@@ -7,14 +7,16 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.Set;
 
 /**
  * The options of a request for a free value.
  *
  * @param pool a prefix such as {@code 10.0.0.64/26} or a range of integers such as {@code 800..899}; empty for the leaf's whole pool
  * @param length of the prefix that is wanted; 0 for an address or an integer
+ * @param skipped values, addresses and prefixes that are in use elsewhere; only the server gives them, so the JSON lacks them
  */
-public record Allocation(String pool, int length) {
+public record Allocation(String pool, int length, Set<String> skipped) {
     public static final Allocation ANY = new Allocation("", 0);
 
     private static final JsonFactory JSON = new JsonFactory();
@@ -27,6 +29,10 @@ public record Allocation(String pool, int length) {
             throw new IllegalArgumentException(
                     "'pool' has at most " + POOL_MAX + " characters, and 'length' is 1 to " + LENGTH_MAX);
         }
+    }
+
+    public Allocation(String pool, int length) {
+        this(pool, length, Set.of());
     }
 
     /**

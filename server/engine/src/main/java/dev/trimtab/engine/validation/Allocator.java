@@ -7,10 +7,13 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.type.IpPrefix;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.xpath.EvaluationException;
 import dev.trimtab.engine.xpath.XNode;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
@@ -88,17 +91,31 @@ public final class Allocator {
                 && pool.conflict(leaf, earlier, indexes) == null) {
             return earlier;
         }
+        List<IpPrefix> skipped = wanted.skipped().stream()
+                .flatMap(text -> Stream.ofNullable(IpPrefix.parse(text)))
+                .toList();
         String next = candidates.first();
         while (next != null) {
             leaf.tree().beginEvaluation();
             XNode obstacle = pool.conflict(leaf, canonical(at, next), indexes);
-            if (obstacle == null && candidates.isOffered(next)) {
+            Optional<String> taken = obstacle != null
+                    ? Optional.of(obstacle.text())
+                    : wanted.skipped().contains(next) ? Optional.of(next) : overlap(next, skipped);
+            if (taken.isEmpty() && candidates.isOffered(next)) {
                 return next;
             }
-            next = candidates.after(next, obstacle == null ? "" : obstacle.text());
+            next = candidates.after(next, taken.orElse(""));
         }
         throw refusal(
                 at, "its pool has no free " + (wanted.length() == 0 ? "value" : "prefix of length " + wanted.length()));
+    }
+
+    private static Optional<String> overlap(String value, List<IpPrefix> others) {
+        IpPrefix own = others.isEmpty() ? null : IpPrefix.parse(value);
+        return others.stream()
+                .filter(other -> own != null && (own.contains(other) || other.contains(own)))
+                .findFirst()
+                .map(IpPrefix::toString);
     }
 
     private static String canonical(Instance at, String text) {

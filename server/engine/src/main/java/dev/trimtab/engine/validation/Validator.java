@@ -23,6 +23,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidate;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateNode;
+import org.opendaylight.yangtools.yang.data.tree.api.ModificationType;
 
 /**
  * All constraints of one model that YANG types alone do not carry, compiled once; thread-safe.
@@ -216,7 +217,9 @@ public final class Validator {
         NormalizedNode before = changed.dataBefore();
         NormalizedNode after = changed.dataAfter();
         if (after == null) {
-            return new Verdict(List.of(), Set.of(), ConstraintIndexes.empty(index.slots()), List.of());
+            // The library's candidate for no change has no data either.
+            boolean isSame = changed.modificationType() == ModificationType.UNMODIFIED;
+            return new Verdict(List.of(), Set.of(), isSame ? known : ConstraintIndexes.empty(index.slots()), List.of());
         }
         if (before == null || ((ContainerNode) before).isEmpty()) {
             return validateAll(after, check);

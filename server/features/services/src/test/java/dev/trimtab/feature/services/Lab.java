@@ -137,6 +137,7 @@ final class Lab implements AutoCloseable {
                 leaf name { type string; }
                 leaf-list peer { type string; ordered-by user; }
               }
+              list lag { key name; unique number; leaf name { type string; } leaf number { type uint8; } }
               container uplink {
                 choice address { leaf dhcp { type empty; } leaf fixed { type string; } }
                 leaf gateway { when "../fixed"; type string; }

@@ -90,6 +90,16 @@ class RenderingTest {
     }
 
     @Test
+    void allocationSkipsWhatATargetUses() {
+        lab.commit(
+                service("net", TEMPLATE.replace("100..199", "100..199, skip: '{$core/lag/number}'")),
+                put("core", "/lag[name=a]/number", "100"));
+        lab.commit(A);
+
+        assertThat(lab.get("acme", "/net[name=a]/number")).isEqualTo("101");
+    }
+
+    @Test
     void aUsersTextIsNeverSyntax() {
         String text = "x]/../port[name={vlan}";
         lab.commit(net("a", "{'vlan':10,'host':[{'name':'" + text + "'}]}"));

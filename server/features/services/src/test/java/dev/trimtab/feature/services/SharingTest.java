@@ -172,6 +172,28 @@ class SharingTest {
     }
 
     @Test
+    void constraintsStillHoldAfterAChangeOfOwnersAlone() {
+        Operation duplicate = put("core", "/lag[name=b]/number", "1");
+        lab.commit(A, put("core", "/lag[name=a]/number", "1"));
+        lab.commit(net("b", "{'vlan':10}"));
+
+        assertThat(lab.refusal(duplicate)).contains("unique");
+        lab.restart();
+        assertThat(lab.refusal(duplicate)).contains("unique");
+    }
+
+    @Test
+    void anOverridingValueIsNotDeletedWithTheInstance() {
+        lab.commit(A);
+        CommitResult override = lab.commit(put("core", MTU, "9000")); // the check of ownership is the platform's
+        assertThat(lab.refusal(ALICE, DELETE_A)).contains("is overridden");
+
+        lab.undo(ADMIN, override);
+        lab.commit(ALICE, DELETE_A);
+        assertThat(lab.get("core", "/")).isEqualTo("{}");
+    }
+
+    @Test
     void anUndoTakesDetachedValuesBackUnlessTheyHaveChanged() {
         lab.commit(A);
         CommitResult detaching = lab.commit(put("acme", "/net[name=a]/service/mode", "'detached'"));

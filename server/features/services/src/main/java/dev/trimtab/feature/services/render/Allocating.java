@@ -16,6 +16,7 @@ import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds the leaves of one offer's instances that need a value from a pool. */
-record Allocating(Offer offer, Template template, Inputs before, Inputs after) {
+record Allocating(Offer offer, Template template, Inputs before, Inputs after, RoleCheck roles) {
 
     /**
      * An allocation for each leaf without a value. A new value gets one too, which checks that it is from the pool.
@@ -75,7 +76,10 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after) {
         }
         try {
             String range = pool.range() == null ? "" : pool.range().require(entry, scope);
-            return new Operation.Allocate(offer.home().id(), path, new Allocation(range, pool.length()));
+            Set<String> skipped = new HashSet<>();
+            pool.skipped().forEach(text -> skipped.addAll(text.all(entry, scope)));
+            roles.requireMayRead(offer.definition(), pool.reads(), scope, after);
+            return new Operation.Allocate(offer.home().id(), path, new Allocation(range, pool.length(), skipped));
         } catch (DocumentException | EvaluationException | IllegalArgumentException e) {
             throw new RenderException(scope.name(), "cannot allocate " + path + ": " + e.getMessage());
         }

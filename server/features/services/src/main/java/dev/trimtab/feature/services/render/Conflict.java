@@ -21,5 +21,8 @@ sealed interface Conflict {
     /** A {@code when} of the target's model does not let the node exist. */
     record NotApplicable(Claim claim) implements Conflict {}
 
+    /** The claim would go, and take a value with it that somebody has set during an override. */
+    record Overridden(Claim claim) implements Conflict {}
+
     record Reordered(Claim claim) implements Conflict {}
 }

@@ -55,6 +55,9 @@ record Refusals(Command command, Authorizer authorizer) {
             case Conflict.MissingParent(var _, Path parent) ->
                 owner(own) + " needs " + place(target, parent) + ", which would not exist";
             case Conflict.NotApplicable _ -> owner(own) + " wants " + place + ", whose 'when' would be false";
+            case Conflict.Overridden _ ->
+                owner(own) + " cannot remove " + place
+                        + " while that is overridden; an administrator can end the override, or detach the instance";
             case Conflict.Reordered _ -> owner(own) + " decides the order of " + place + "; change the instance";
         };
         Stream<Claim> both =

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.render;
 
+import com.google.common.collect.Collections2;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Authorizer;
@@ -17,6 +18,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.services.catalog.Definition;
 import dev.trimtab.feature.services.catalog.Offer;
+import dev.trimtab.feature.services.template.Rule;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
@@ -98,7 +100,7 @@ final class Rendering {
                     .of(offer)
                     .ifPresent(template -> found.put(
                             offer.id(),
-                            new Allocating(offer, template, before, after)
+                            new Allocating(offer, template, before, after, roles)
                                     .of(
                                             List.of(Instance.root(
                                                     template.models().getFirst().model())),
@@ -112,7 +114,7 @@ final class Rendering {
                                 && !template.pools().isEmpty())
                         .ifPresent(template -> found.computeIfAbsent(
                                 offer.id(),
-                                _ -> new Allocating(offer, template, before, after)
+                                _ -> new Allocating(offer, template, before, after, roles)
                                         .of(
                                                 nodes(
                                                         target,
@@ -197,7 +199,11 @@ final class Rendering {
                 .forEach(run -> run.claims().forEach((target, claim) -> {
                     boolean isNew = output(target).add(claim);
                     if (isNew || hasOtherRole) {
-                        roles.requireMayRead(definition, job.rule, run.scope(), now);
+                        roles.requireMayRead(
+                                definition,
+                                Collections2.transform(job.rule.reads(), Rule.Read::node),
+                                run.scope(),
+                                now);
                         roles.requireMayWrite(definition, target, claim);
                     }
                     if (isNew) {

@@ -3,6 +3,7 @@ package dev.trimtab.feature.services.render;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.command.Command;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
@@ -80,6 +81,9 @@ final class Resolution {
         String value = slot.valueIn(hand.after());
         if (value != null && !isPreset(slot, old) && value.equals(slot.valueIn(hand.before()))) {
             released.add(slot);
+            if (before.overridden().contains(slot.key()) && hand.command().undo() != Command.Undo.AUTOMATIC) {
+                conflicts.add(new Conflict.Overridden(old));
+            }
             after.within(slot.key())
                     .findFirst()
                     .ifPresent(below -> conflicts.add(

@@ -9,8 +9,8 @@ import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.feature.services.catalog.Definition;
-import dev.trimtab.feature.services.template.Rule;
 import dev.trimtab.model.TargetId;
+import java.util.Collection;
 import java.util.Set;
 
 /** Keeps what a template reads and writes within the role of its definition. What an instance has already may stay, and may always go. */
@@ -35,11 +35,10 @@ record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
         }
     }
 
-    void requireMayRead(Definition definition, Rule rule, InstanceScope scope, Inputs inputs) {
+    void requireMayRead(Definition definition, Collection<SchemaNode> reads, InstanceScope scope, Inputs inputs) {
         for (TargetId target : applies ? scope.read() : Set.<TargetId>of()) {
             SchemaNode root = inputs.root(target).schema().node();
-            for (Rule.Read read : rule.reads()) {
-                SchemaNode node = read.node();
+            for (SchemaNode node : reads) {
                 Action action = node.isSecret() ? Action.REVEAL : Action.READ;
                 if (node.root().equals(root)
                         && !isReadable(node, authorizer.decide(definition.principal(), action, target))) {

@@ -14,7 +14,7 @@ public enum Status {
     DRIFTED("A backend differs from its configuration."),
     UNREACHABLE("A backend cannot be reached."),
     REFUSED("A backend refuses its configuration."),
-    SUSPENDED("Its values are removed."),
+    SUSPENDED("It makes no values."),
     DETACHED("Its values are left to people.");
 
     private final String message;

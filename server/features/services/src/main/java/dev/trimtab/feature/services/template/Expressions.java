@@ -34,6 +34,10 @@ public final class Expressions {
         variables.nodes().put(INSTANCE, instances);
     }
 
+    void declare(Template.Selector target) {
+        declare(target.alias(), target.model().validator().schema(), target.line());
+    }
+
     void declare(String name, XSchema node, int line) {
         if (name.equals(ENTERPRISE) || variables.nodes().put(Members.name(name, line), node) != null) {
             throw new DocumentException(line, "the name '" + name + "' is taken");

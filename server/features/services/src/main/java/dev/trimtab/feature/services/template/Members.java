@@ -57,6 +57,10 @@ public record Members(int line, Map<String, Node> all) {
         throw new DocumentException(node.line(), what + " must be a list");
     }
 
+    static List<Node> oneOrMore(Node node) {
+        return node instanceof Node.Sequence several ? several.items() : List.of(node);
+    }
+
     /** Checks the name of a rule, a target or a variable. */
     static String name(String text, int line) {
         if (!text.matches("[a-z][a-z0-9-]{0,62}")) {

@@ -70,8 +70,7 @@ final class RuleCompiler {
         String name = Members.name(rule.text("name"), rule.line());
         selectors.values().stream()
                 .filter(one -> one.labels() == null || one.equals(target))
-                .forEach(one ->
-                        expressions.declare(one.alias(), one.model().validator().schema(), one.line()));
+                .forEach(expressions::declare);
         rule.find("for-each").ifPresent(this::addLoops);
         rule.find("when").ifPresent(node -> add(new Rule.When(expressions.condition(node, context))));
         if (rule.find("must").isPresent() || rule.find("error-message").isPresent()) {

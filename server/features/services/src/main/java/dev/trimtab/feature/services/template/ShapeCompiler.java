@@ -116,7 +116,7 @@ final class ShapeCompiler {
             throw new DocumentException(value.line(), "a template cannot write the secret leaf-list " + node.path());
         }
         writes.add(node);
-        List<Node> items = value instanceof Node.Sequence several ? several.items() : List.of(value);
+        List<Node> items = Members.oneOrMore(value);
         return new Shape.LeafList(
                 node, items.stream().map(item -> text(node, item)).toList());
     }

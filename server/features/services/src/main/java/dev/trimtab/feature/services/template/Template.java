@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.template;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.model.ModelId;
@@ -41,9 +42,15 @@ public record Template(
      *
      * @param entry the innermost list above the leaf
      * @param range null for the leaf's whole pool
+     * @param skipped give the values that are in use elsewhere
      */
     public record Pool(
-            XSchema entry, XSchema leaf, @Nullable Text range, int length) {}
+            XSchema entry,
+            XSchema leaf,
+            @Nullable Text range,
+            int length,
+            List<Text> skipped,
+            List<SchemaNode> reads) {}
 
     /** Fails with a {@code DocumentException} at the first fault. */
     public static Template compile(String text, Function<ModelId, Optional<ServedModel>> models) {

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Node;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.IpPrefix;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.xpath.Place;
@@ -87,7 +88,7 @@ final class TemplateCompiler {
     }
 
     private Template.Pool pool(Node node, XSchema instances) {
-        Members members = Members.of(node, "an allocation", "leaf", "pool", "length");
+        Members members = Members.of(node, "an allocation", "leaf", "pool", "length", "skip");
         XSchema leaf = Schemas.below(instances, members.text("leaf"))
                 .filter(found ->
                         !found.node().isKey() && models.getFirst().validator().canAllocate(found.node()))
@@ -102,13 +103,20 @@ final class TemplateCompiler {
         if (length == null || length < 0 || length > 128) {
             throw new DocumentException(members.require("length").line(), "'length' is a number from 1 to 128");
         }
-        Text range = members.find("pool")
-                .map(text -> new Expressions(models, instances).text(text, entry))
-                .orElse(null);
+        var expressions = new Expressions(models, instances);
+        selectors.values().stream().filter(one -> one.labels() == null).forEach(expressions::declare);
+        Text range =
+                members.find("pool").map(text -> expressions.text(text, entry)).orElse(null);
         if (range != null && range.expressions().isEmpty() && !isPool(range.source())) {
             throw range.fault("is neither a rising range, such as 800..899, nor a prefix");
         }
-        return new Template.Pool(entry, leaf, range, length);
+        List<Text> skipped = members.find("skip").stream()
+                .flatMap(all -> Members.oneOrMore(all).stream())
+                .map(text -> expressions.text(text, entry))
+                .toList();
+        List<SchemaNode> reads =
+                expressions.reads().stream().map(place -> place.schema().node()).toList();
+        return new Template.Pool(entry, leaf, range, length, skipped, reads);
     }
 
     private static boolean isPool(String text) {
