@@ -1,5 +1,6 @@
 package dev.trimtab.engine.xpath;
 
+import dev.trimtab.engine.expression.AxisName;
 import dev.trimtab.engine.expression.Expression;
 import dev.trimtab.model.XPathExtension;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class ExprCompiler {
     /** Compiles an expression whose one value is used: of nodes, that of the first. */
     Expr valueOf(Expression expression, Scope scope) {
         Typed typed = typedValueOf(expression, scope);
-        scope.reads().addFirst(typed.places());
+        addFirst(expression, typed, scope);
         return typed.expr();
     }
 
@@ -66,6 +67,31 @@ final class ExprCompiler {
         Typed typed = compile(expression, scope);
         scope.reads().addValues(typed.places());
         return typed;
+    }
+
+    /** A template is refused if order matters, so it must not count a leaf of the one entry that a predicate looks at. */
+    private static void addFirst(Expression expression, Typed typed, Scope scope) {
+        if (scope.variables() == null
+                || !typed.places().stream().allMatch(place -> isSingle(expression, place.schema()))) {
+            scope.reads().addFirst(typed.places());
+        }
+    }
+
+    /** Whether a path goes up from the context node, and then down to {@code end} through no list. */
+    private static boolean isSingle(Expression expression, XSchema end) {
+        if (!(expression instanceof Expression.Path path)) {
+            return false;
+        }
+        XSchema at = end;
+        for (Expression.Step step : path.steps().stream()
+                .dropWhile(up -> up.axis() == AxisName.PARENT || up.axis() == AxisName.SELF)
+                .toList()) {
+            if (step.axis() != AxisName.CHILD || at == null || at.repeats()) {
+                return false;
+            }
+            at = at.parent();
+        }
+        return true;
     }
 
     static Typed current(Scope scope) {
@@ -142,8 +168,8 @@ final class ExprCompiler {
         Expr left = identities.comparable(leftSide.expr(), binary.left(), rightSide, scope);
         Expr right = identities.comparable(rightSide.expr(), binary.right(), leftSide, scope);
         if (binary.operator().isArithmetic()) {
-            scope.reads().addFirst(leftSide.places());
-            scope.reads().addFirst(rightSide.places());
+            addFirst(binary.left(), leftSide, scope);
+            addFirst(binary.right(), rightSide, scope);
         }
         return switch (binary.operator()) {
             case PLUS -> (Expr.OfNumber) context -> left.asNumber(context) + right.asNumber(context);

@@ -92,7 +92,10 @@ class RenderingTest {
     @Test
     void allocationSkipsWhatATargetUses() {
         lab.commit(
-                service("net", TEMPLATE.replace("100..199", "100..199, skip: '{$core/lag/number}'")),
+                service(
+                        "net",
+                        TEMPLATE.replace(
+                                "100..199", "100..199, skip: '{$core/lag[number + string-length(name) > 1]/number}'")),
                 put("core", "/lag[name=a]/number", "100"));
         lab.commit(A);
 

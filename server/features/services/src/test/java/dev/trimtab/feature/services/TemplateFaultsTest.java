@@ -22,6 +22,7 @@ class TemplateFaultsTest {
             path: /uplink/fixed, value: {name}                        | put quotes
             path: /uplink/fixed, value: '{host}'                      | is no leaf
             path: /uplink/fixed, value: '{host[1]/name}'              | depends on the order
+            path: /uplink/fixed, value: '{string(host/name)}'         | depends on the order
             path: /uplink/fixed, value: '{password}'                  | is a secret
             path: /uplink/fixed, value: x, when: password = 1         | is a secret
             path: /uplink/password, value: plain                      | is a secret
