@@ -29,12 +29,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -79,16 +81,19 @@ class LongChangesTest {
         return update(target, "/item[name=" + item + "]/price", "1");
     }
 
-    /** Keeps a change from being built until {@link #ended}: the builder asks first whether anybody waits for it. */
+    /**
+     * Keeps a change from being built until {@link #ended}: the builder asks first whether anybody waits for it. The committer asks too, on a busy
+     * machine before the builder, and must not be blocked.
+     */
     private BooleanSupplier slow(BooleanSupplier abandoned) {
         var isFirst = new AtomicBoolean(true);
         return () -> {
-            if (isFirst.getAndSet(false)) {
+            if (Thread.currentThread().getName().startsWith("trimtab-builder-") && isFirst.getAndSet(false)) {
                 begun.countDown();
                 await(ended);
                 return false;
             }
-            return abandoned.getAsBoolean();
+            return !isFirst.get() && abandoned.getAsBoolean();
         };
     }
 
@@ -102,9 +107,14 @@ class LongChangesTest {
 
     private Future<CommitResult> takeLong(BooleanSupplier abandoned, Operation... operations)
             throws InterruptedException {
-        Future<CommitResult> change =
-                callers.submit(() -> server.service().commit(new Command(ADMIN, List.of(operations)), slow(abandoned)));
-        begun.await();
+        Callable<CommitResult> commit =
+                () -> server.service().commit(new Command(ADMIN, List.of(operations)), slow(abandoned));
+        Future<CommitResult> change = callers.submit(commit);
+        while (!begun.await(10, TimeUnit.MILLISECONDS)) {
+            if (change.isDone() && begun.getCount() > 0) { // it timed out in the queue
+                change = callers.submit(commit);
+            }
+        }
         return change;
     }
 
