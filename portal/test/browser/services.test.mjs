@@ -96,7 +96,7 @@ it('orders, edits, suspends, resumes and deletes an instance', async () => {
   await discard(page);
   await page.goBack();
 
-  for (const [action, expected] of Object.entries({ Suspend: [100], Resume: [100, 900], Delete: [100] })) {
+  for (const [action, expected] of Object.entries({ Suspend: [100, 899], Resume: [100, 899, 900], Delete: [100, 899] })) {
     await choose(page, action);
     await commitAndReturn(page);
     assert.deepEqual(await vlans(), expected);
