@@ -154,6 +154,8 @@
     <test.excludedGroups>thorough</test.excludedGroups>
     <test.forks>2</test.forks>
     <test.groups/>
+    <!-- A test that hangs fails with a thread dump. The longest one takes a fifth of this. -->
+    <test.timeout>25 m</test.timeout>
     <surefire.extraArgs/>
     <!-- See dev.trimtab.testing.Scale. -->
     <trimtab.scale>0</trimtab.scale>
@@ -897,6 +899,8 @@
               <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
             </statelessTestsetReporter>
             <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
               <trimtab.corpora>${trimtab.corpora}</trimtab.corpora>
               <trimtab.scale>${trimtab.scale}</trimtab.scale>
               <trimtab.home>${maven.multiModuleProjectDirectory}</trimtab.home>
@@ -980,6 +984,7 @@
       <id>thorough</id>
       <properties>
         <test.excludedGroups/>
+        <test.timeout>1 d</test.timeout>
         <trimtab.scale>1</trimtab.scale>
       </properties>
     </profile>

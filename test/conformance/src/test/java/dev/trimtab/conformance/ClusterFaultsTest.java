@@ -39,8 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class ClusterFaultsTest {
-    private static final int ROUNDS =
-            Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 20));
+    private static final int ROUNDS = Integer.getInteger("trimtab.faults.rounds", Scale.of(4, 20));
     private static final Duration LONGEST =
             Duration.ofMinutes(Long.getLong("trimtab.faults.minutes", Integer.MAX_VALUE));
     private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
