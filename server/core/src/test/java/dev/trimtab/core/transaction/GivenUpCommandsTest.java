@@ -48,8 +48,7 @@ class GivenUpCommandsTest {
     private static final Operation ORDER_PEN = update(SHOP, "/order[id=1]/item", "\"pen\"");
     private static final Models MODELS = TestModels.all();
 
-    private final TestServer server = new TestServer(
-            MODELS, ConfigStore.inMemory(), TransactionSettings.DEFAULT.withCommitTimeout(Duration.ofMillis(50)));
+    private final TestServer server = new TestServer(MODELS, ConfigStore.inMemory(), TransactionSettings.DEFAULT);
 
     @BeforeEach
     void addTheShop() {
@@ -129,6 +128,7 @@ class GivenUpCommandsTest {
 
     @Test
     void commandThatWaitsTooLongForItsTurnIsGivenUpAndSaysSo() throws InterruptedException, ExecutionException {
+        server.restart(MODELS, TransactionSettings.DEFAULT.withCommitTimeout(Duration.ofMillis(50)));
         var busy = new CountDownLatch(1);
         var released = new CountDownLatch(1);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -136,7 +136,7 @@ class GivenUpCommandsTest {
                     busy.countDown();
                     awaitUninterruptibly(released);
                 })) {
-            Future<CommitResult> first = threads.submit(() -> server.commit(ADD_PEN));
+            Future<CommitResult> first = threads.submit(() -> commitWithRetries(ADD_PEN));
             busy.await();
 
             var thrown = catchThrowableOfType(FailureException.class, () -> server.commit(ADD_INK));
@@ -145,7 +145,18 @@ class GivenUpCommandsTest {
             assertThat(thrown.failure()).isInstanceOf(Failure.Unavailable.class);
             assertThat(first.get().index()).isEqualTo(2);
         }
-        assertThat(server.commit(ORDER_PEN).index()).isEqualTo(3);
+        assertThat(commitWithRetries(ORDER_PEN).index()).isEqualTo(3);
+    }
+
+    /** On a busy machine, any command may miss a short timeout. */
+    private CommitResult commitWithRetries(Operation operation) {
+        while (true) {
+            try {
+                return server.commit(operation);
+            } catch (FailureException e) {
+                assertThat(e.failure()).isEqualTo(PendingCommand.GIVEN_UP);
+            }
+        }
     }
 
     private static void awaitUninterruptibly(CountDownLatch latch) {
