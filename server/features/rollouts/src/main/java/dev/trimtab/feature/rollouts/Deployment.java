@@ -2,6 +2,8 @@ package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.core.ownership.Owner;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Content;
@@ -60,6 +62,20 @@ final class Deployment {
                 clusters.put(key, cluster(key, cluster, memberOf, now));
             }
         });
+    }
+
+    /** Refuses if a service owns a version that the rollout has to change. Otherwise it would fail after its last wave. */
+    void requireNotOfServices(Ownership ownership, String next) {
+        Stream<Path> own = version().equals(next) ? Stream.empty() : Stream.of(Path.of(named("deployment", name())));
+        Stream.concat(own, clusters.keySet().stream().map(change()::own))
+                .map(place -> place.child("version"))
+                .filter(leaf -> ownership.owners(target, leaf).contains(Owner.SERVICE))
+                .findFirst()
+                .ifPresent(leaf -> {
+                    throw new Failure.FailedPrecondition("a service owns " + leaf
+                                    + ", so a rollout cannot change it; change the instance, or detach it")
+                            .asException();
+                });
     }
 
     private Cluster cluster(String name, JsonNode cluster, List<String> groups, Instant now) {

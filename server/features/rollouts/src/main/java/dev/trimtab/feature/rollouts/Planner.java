@@ -1,6 +1,7 @@
 package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.util.ArrayList;
@@ -24,8 +25,9 @@ final class Planner {
     private Planner() {}
 
     /** @throws FailureException with the reason if this rollout cannot be made */
-    static Rollout plan(String target, Deployment deployment, String version, boolean downgrade) {
+    static Rollout plan(Ownership ownership, String target, Deployment deployment, String version, boolean downgrade) {
         List<Rollout.Source> sources = sources(deployment, version);
+        deployment.requireNotOfServices(ownership, version);
         if (deployment.hold() != null) {
             throw refusal("the deployment '" + deployment.name() + "' is held; " + deployment.hold());
         }

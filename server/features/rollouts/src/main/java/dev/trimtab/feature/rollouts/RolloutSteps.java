@@ -3,6 +3,7 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
@@ -37,9 +38,9 @@ public final class RolloutSteps {
         deployment = new Deployment(call.targets().apply(rollout.target()), rollout.deployment(), call.now());
     }
 
-    static void addTo(Library library) {
+    static void addTo(Library library, Ownership ownership) {
         Signature ofRollout = Signature.of("rollout");
-        library.add("rollout.plan", Signature.of("request"), RolloutSteps::plan);
+        library.add("rollout.plan", Signature.of("request"), call -> plan(call, ownership));
         library.add("rollout.start-wave", Signature.of("rollout", "wave"), call -> new RolloutSteps(call).startWave());
         library.add("rollout.soak", ofRollout, call -> new RolloutSteps(call).soak());
         library.add("rollout.finish", ofRollout, call -> new RolloutSteps(call).finish());
@@ -48,12 +49,13 @@ public final class RolloutSteps {
         library.add("rollout.await-back", ofRollout, call -> new RolloutSteps(call).awaitBack());
     }
 
-    private static Result plan(Invocation call) {
+    private static Result plan(Invocation call, Ownership ownership) {
         JsonNode request = call.arguments().path("request");
         String target = request.path("target").asText();
         var deployment = new Deployment(
                 call.targets().apply(target), request.path("deployment").asText(), call.now());
         Rollout plan = Planner.plan(
+                ownership,
                 target,
                 deployment,
                 request.path("version").asText(),

@@ -6,6 +6,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
@@ -25,15 +26,22 @@ public final class Rollouts {
     private final Workflows workflows;
     private final ReadService reads;
     private final TransactionService transactions;
+    private final Ownership ownership;
     private final InstantSource clock;
 
     /** What to roll out; {@code downgrade} says that a lower version is meant. */
     public record Request(String target, String deployment, String version, boolean downgrade) {}
 
-    public Rollouts(Workflows workflows, ReadService reads, TransactionService transactions, InstantSource clock) {
+    public Rollouts(
+            Workflows workflows,
+            ReadService reads,
+            TransactionService transactions,
+            Ownership ownership,
+            InstantSource clock) {
         this.workflows = workflows;
         this.reads = reads;
         this.transactions = transactions;
+        this.ownership = ownership;
         this.clock = clock;
     }
 
@@ -81,7 +89,7 @@ public final class Rollouts {
     /** Tries the version on all clusters at once, so that the last wave is not the first to be refused. */
     private void validate(Principal principal, Request request) {
         Deployment deployment = deployment(principal, request.target(), request.deployment());
-        Planner.plan(request.target(), deployment, request.version(), request.downgrade());
+        Planner.plan(ownership, request.target(), deployment, request.version(), request.downgrade());
         VersionChange change = deployment.change();
         deployment.clusters().stream()
                 .filter(cluster -> cluster.hold() == null)

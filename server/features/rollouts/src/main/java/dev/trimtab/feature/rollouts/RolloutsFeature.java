@@ -10,6 +10,7 @@ import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.alarm.AlarmSource;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Collections;
@@ -21,19 +22,21 @@ import java.util.Objects;
 /** Rolls a version out to clusters of the model {@code lifecycle}, wave by wave. */
 public final class RolloutsFeature implements Feature {
     private final Workflows workflows;
+    private final Ownership ownership;
     private final Rollouts all;
     private final List<AlarmSource> alarms;
 
     public RolloutsFeature(Platform platform) {
         workflows = platform.workflows();
-        all = new Rollouts(workflows, platform.reads(), platform.transactions(), platform.clock());
+        ownership = platform.ownership();
+        all = new Rollouts(workflows, platform.reads(), platform.transactions(), ownership, platform.clock());
         alarms = List.of(new ReleaseAlarms(platform.targets()), new RolloutAlarms(workflows, platform.clock()));
         platform.provide(new OpenRollouts(all));
     }
 
     @Override
     public void workflows(Library library) {
-        RolloutSteps.addTo(library);
+        RolloutSteps.addTo(library, ownership);
         library.add(Objects.requireNonNull(RolloutsFeature.class.getResource("rollout.yaml")));
     }
 
