@@ -164,10 +164,15 @@ public final class GitProtection {
                 Check.OWNERSHIP,
                 new Failure.FailedPrecondition(
                         what + ": change " + file + " on the branch " + repository.branch() + " of " + repository.url()
-                                + (proposes
-                                        ? ", or send the part that Git owns by itself to have it pushed as a branch"
-                                        : ""),
+                                + (proposes ? whyNoBranch(write) : ""),
                         locked)));
+    }
+
+    private static String whyNoBranch(Write write) {
+        return write.parts().values().stream()
+                        .allMatch(part -> transferred(part).isEmpty())
+                ? ", or send the part that Git owns by itself to have it pushed as a branch"
+                : "; it gets no branch, since the repository does not have all that it changes, adopts or detaches";
     }
 
     /** The topmost changed nodes of each owner. */
