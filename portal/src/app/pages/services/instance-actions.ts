@@ -12,7 +12,8 @@ export function actionsOf({ target, path, mode }: Instance): InstanceAction[] {
   const set = (leaf: string, value: unknown): Operation => ({ operation: 'update', target, path: `${path}/service/${leaf}`, value });
   const deletion = (effect: string): InstanceAction => ({ name: 'Delete', effect, operation: { operation: 'delete', target, path } });
   if (mode !== 'active') {
-    return [{ name: 'Resume', effect: 'Makes its values again', operation: set('mode', 'active') }, deletion('Removes only the instance')];
+    const operation: Operation = { operation: 'delete', target, path: `${path}/service/mode` };
+    return [{ name: 'Resume', effect: 'Makes its values again', operation }, deletion('Removes only the instance')];
   }
   return [
     { name: 'Suspend', effect: 'Removes its values until you resume', operation: set('mode', 'suspended') },

@@ -63,6 +63,16 @@ class ServicesTest {
     }
 
     @Test
+    void severalServicesAreOneTransaction() throws IOException {
+        Path upper = Files.createDirectory(folder.resolve("campus"));
+        Files.copy(service.resolve("template.yaml"), upper.resolve("template.yaml"));
+
+        assertThat(run("add " + service + " " + service).err()).contains("two folders have the name net");
+        assertThat(run("add --role operator " + service + " " + upper).code()).isZero();
+        assertThat(sent()).contains("service[name=net]", "service[name=campus]");
+    }
+
+    @Test
     void newVersionLosesValuesOnlyIfThatIsAllowed() {
         answer(
                 COMMIT + "?dry-run=true",

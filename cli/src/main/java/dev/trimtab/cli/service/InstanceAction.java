@@ -84,7 +84,7 @@ abstract class InstanceAction implements Callable<Integer> {
     @Command(name = "resume", description = "Makes a suspended or detached instance active again.")
     static final class Resume extends InstanceAction {
         Resume(Terminal terminal) {
-            super(terminal, Json.object().put("mode", "active"));
+            super(terminal, Json.object().putNull("mode")); // "active" would be a person's value
         }
     }
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code services add FOLDER --role ROLE}. */
+/** {@code services add FOLDER... --role ROLE}. */
 @Command(
         name = "add",
         description = {
@@ -41,8 +42,11 @@ import picocli.CommandLine.Parameters;
 final class ServicesAddCommand implements Callable<Integer> {
     private static final Duration RENDER_MAX = Duration.ofMinutes(5);
 
-    @Parameters(paramLabel = "FOLDER", description = "its name is that of the service")
-    private Path folder = Path.of("");
+    @Parameters(
+            paramLabel = "FOLDER",
+            arity = "1..*",
+            description = "its name is that of the service; several are added in one transaction")
+    private List<Path> folders = List.of();
 
     @Option(
             names = "--role",
@@ -91,11 +95,17 @@ final class ServicesAddCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ServiceFolder service = ServiceFolder.read(folder);
+        List<ServiceFolder> services = readFolders();
         try (ApiClient api = server.connect()) {
-            Optional<JsonNode> present = ServiceList.read(api).find(service.name());
-            ApiRequest request = change(service, present).request().longerBy(RENDER_MAX);
-            if (!options.dryRun() && !allowsLoss && !migrated(service, present).isEmpty()) {
+            ServiceList present = ServiceList.read(api);
+            var change = new SystemChange();
+            boolean migrates = false;
+            for (ServiceFolder service : services) {
+                add(change, service, present.find(service.name()));
+                migrates |= !migrated(service, present.find(service.name())).isEmpty();
+            }
+            ApiRequest request = change.request().longerBy(RENDER_MAX);
+            if (!options.dryRun() && !allowsLoss && migrates) {
                 refuseLoss(api.send(request.query("dry-run", "true")).body());
             }
             if (!options.dryRun() || !output.forPeople()) {
@@ -109,17 +119,31 @@ final class ServicesAddCommand implements Callable<Integer> {
                     .forEach(ServicesAddCommand::shortenFiles);
             return output.print(preview, options);
         } catch (RefusedException e) {
-            for (Problem.Violation violation : e.problem().violations()) {
-                if (violation.path().equals(SystemChange.entry("service", service.name()) + "/template")) {
-                    throw new WrongInputException(service.file() + ", " + violation.message(), e);
-                }
-            }
+            services.forEach(service -> reportTemplateFault(service, e));
             throw e;
         }
     }
 
-    private SystemChange change(ServiceFolder service, Optional<JsonNode> present) throws IOException {
-        var change = new SystemChange();
+    private List<ServiceFolder> readFolders() throws IOException {
+        Map<String, ServiceFolder> services = new LinkedHashMap<>();
+        for (Path folder : folders) {
+            ServiceFolder service = ServiceFolder.read(folder);
+            if (services.put(service.name(), service) != null) {
+                throw new WrongInputException("two folders have the name " + service.name());
+            }
+        }
+        return List.copyOf(services.values());
+    }
+
+    private static void reportTemplateFault(ServiceFolder service, RefusedException refusal) {
+        for (Problem.Violation violation : refusal.problem().violations()) {
+            if (violation.path().equals(SystemChange.entry("service", service.name()) + "/template")) {
+                throw new WrongInputException(service.file() + ", " + violation.message(), refusal);
+            }
+        }
+    }
+
+    private void add(SystemChange change, ServiceFolder service, Optional<JsonNode> present) throws IOException {
         if (!service.yang().isEmpty()) {
             change.add("replace", SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]")
                     .put("title", service.model())
@@ -139,7 +163,6 @@ final class ServicesAddCommand implements Callable<Integer> {
         migrated(service, present)
                 .forEach(target -> change.add("update", SystemChange.entry("target", target))
                         .put("version", service.version()));
-        return change;
     }
 
     /** The targets whose instances get another version of the model. */
