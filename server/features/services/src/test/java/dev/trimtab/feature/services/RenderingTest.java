@@ -224,6 +224,18 @@ class RenderingTest {
     }
 
     @Test
+    void lowerInstanceThatCannotBeRenderedNamesTheCauseAbove() {
+        Operation campus = put("acme", "/campus[name=c]", "{}");
+        rules("{name: r, target: core, path: '/port[name={number}]'}\nallocate: [{leaf: number}]");
+        assertThat(lab.refusal(service("campus", CAMPUS.replace(", number: 150", "")), campus))
+                .contains("must set the leaves that are otherwise allocated");
+
+        lab.commit(service("campus", CAMPUS), campus);
+        lab.commit(put("acme", "/net[name=c]/mtu", "1400"));
+        assertThat(lab.refusal(delete("acme", "/campus"))).contains("values that a person or a loop has set");
+    }
+
+    @Test
     void refusesOutputAboveTheLimit() {
         rules("{name: r, for-each: {a: device, b: ../device}, target: core, path: '/port[name={$a}-{$b}]'}");
         List<String> devices =

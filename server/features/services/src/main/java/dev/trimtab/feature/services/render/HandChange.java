@@ -5,6 +5,7 @@ import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -21,6 +22,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  *
  * @param before equal to {@code after} if the target is new or is migrated
  * @param written whether the command names a node
+ * @param removals see {@link Removals}
  */
 record HandChange(
         Command command,
@@ -31,9 +33,10 @@ record HandChange(
         List<Path> namedPaths,
         Predicate<YangInstanceIdentifier> written,
         boolean isMigration,
-        Undone undone) {
+        Undone undone,
+        List<Undone> removals) {
 
-    static HandChange of(Workspace workspace, TargetId target) {
+    static HandChange of(Workspace workspace, TargetId target, List<Transaction> removals) {
         TargetDraft draft = workspace.draft(target);
         Renderer.Configuration after = draft.after();
         Renderer.Configuration before = workspace.before(target).orElse(after);
@@ -47,7 +50,11 @@ record HandChange(
                 draft.namedPaths(),
                 draft.written(),
                 isMigration,
-                new Undone(after.served().model(), workspace.command().undone().get(target)));
+                new Undone(after.served().model(), workspace.command().undone().get(target)),
+                removals.stream()
+                        .map(one ->
+                                new Undone(after.served().model(), one.targets().get(target)))
+                        .toList());
     }
 
     /** Git's files and the server's own undos speak only of people's values. What they delete stays while a service claims it. */

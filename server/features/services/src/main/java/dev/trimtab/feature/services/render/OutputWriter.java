@@ -28,6 +28,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /** Carries a {@link Resolution} out in a tree. It reads before it writes, because reading a draft applies all that is pending there. */
@@ -39,17 +40,21 @@ final class OutputWriter implements Consumer<TreeDraft> {
     final List<Path> inUse = new ArrayList<>();
 
     private final LoadedModel model;
-    private final Undone undone;
+    private final HandChange hand;
+    private final Set<YangInstanceIdentifier> inserted = new HashSet<>();
     private final Set<YangInstanceIdentifier> inFront = new HashSet<>();
     private final Resolution resolution;
 
     OutputWriter(HandChange hand, Resolution resolution) {
         this.model = hand.model();
-        this.undone = hand.undone();
+        this.hand = hand;
         this.resolution = resolution;
         resolution.writes.forEach((slot, claim) -> {
-            if (slot.at().schema().orderedByUser() && ShapeFiller.hasNegativeOrder(claim.value())) {
-                inFront.add(slot.at().id());
+            if (slot.at().schema().orderedByUser()) {
+                inserted.add(slot.at().id());
+                if (ShapeFiller.hasNegativeOrder(claim.value())) {
+                    inFront.add(slot.at().id());
+                }
             }
         });
     }
@@ -123,7 +128,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
 
     /** Sorts the members that only services own among the places that they have. People's members stay where they are. */
     private void sort(TreeDraft draft, Instance list, List<NormalizedNode> present) {
-        List<NormalizedNode> members = undone.reorder(list, withNewInFront(list, present), resolution.movable);
+        List<NormalizedNode> members = withReturningInPlace(list, withNewInFront(list, present));
         String parent = NodeKey.of(list.path()).parent();
         Map<Integer, Claim> owned = new LinkedHashMap<>();
         for (int i = 0; i < members.size(); i++) {
@@ -150,6 +155,18 @@ final class OutputWriter implements Consumer<TreeDraft> {
             result.set(places.get(i), members.get(sorted.get(i)));
         }
         draft.write(list.id(), node(list.schema(), result));
+    }
+
+    /** A member returns if the command itself deletes it, as Git does, if an earlier one did, or by an undo. */
+    private List<NormalizedNode> withReturningInPlace(Instance list, List<NormalizedNode> members) {
+        Positions positions =
+                new Positions(list, members).asIn(NormalizedNodes.findNode(hand.before(), list.id()), inserted);
+        for (Undone removal : hand.removals()) {
+            positions = positions.asIn(removal.before(list.id()), inserted);
+        }
+        return positions
+                .asIn(hand.undone().before(list.id()), resolution.movable)
+                .members();
     }
 
     /** New members are appended. Those with a negative order go before people's instead. */

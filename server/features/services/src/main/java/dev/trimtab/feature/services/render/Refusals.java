@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 /** Words the refusals of one command, and leaves out what its principal may not read. */
 record Refusals(Command command, Authorizer authorizer) {
     static final String RULE = "service";
+    static final String KEPT_FOR_PEOPLE =
+            "stays without its service, because it has values that a person or a loop has set;"
+                    + " delete those first, or detach the instance";
 
     FailureException of(ServiceInstance instance, String message) {
         return mayRead(instance)
@@ -82,7 +85,8 @@ record Refusals(Command command, Authorizer authorizer) {
                 && Check.RIGHTS.appliesTo(command.source())
                 && !authorizer.decide(command.principal(), Action.WRITE, target).allows(path)) {
             throw new Failure.Denied(command.principal().subject() + " cannot adopt or detach the values of "
-                            + name(claim.by().instance()) + ": that needs the right to change "
+                            + (mayRead(claim.by().instance()) ? name(claim.by().instance()) : "this instance")
+                            + ": that needs the right to change "
                             + (mayRead(target, path) ? place(target, path) : "each of them"))
                     .asException();
         }
@@ -106,13 +110,7 @@ record Refusals(Command command, Authorizer authorizer) {
         inUse.stream()
                 .filter(entry -> entry.contains(path))
                 .findFirst()
-                .map(entry -> new Violation(
-                        entry,
-                        RULE,
-                        null,
-                        "stays without its service, because it has values that a person or a loop has set;"
-                                + " delete those first, or detach the instance",
-                        null))
+                .map(entry -> new Violation(entry, RULE, null, KEPT_FOR_PEOPLE, null))
                 .or(() -> Stream.iterate(path, at -> !at.isRoot(), Path::parent)
                         .flatMap(at -> Stream.ofNullable(claims.winner(NodeKey.of(at))))
                         .findFirst()

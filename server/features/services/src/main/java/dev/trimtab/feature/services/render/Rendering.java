@@ -10,6 +10,8 @@ import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.store.TransactionLog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
@@ -52,6 +54,7 @@ final class Rendering {
     private final Map<TargetId, TargetOutput> outputs = new TreeMap<>();
     private final Map<TargetId, List<Edit>> scheduled = new HashMap<>();
     private final Set<TargetId> referable = new HashSet<>();
+    private List<Transaction> removals = List.of();
     private int newClaims;
     private long newBytes;
 
@@ -64,7 +67,7 @@ final class Rendering {
         this.schedule = new Schedule(change.after(), change.templates(), before);
     }
 
-    Map<TargetId, Rendered> run(PresetRecords records) {
+    Map<TargetId, Rendered> run(PresetRecords records, TransactionLog log) {
         try {
             change.requireNoInstancesLeft(workspace);
             Multimaps.index(allocations(true), Operation::target)
@@ -73,7 +76,8 @@ final class Rendering {
             if (workspace.drafted().stream().anyMatch(this::hasInvalidInstances)) {
                 return Map.of(); // validation refuses the command, and says it better
             }
-            renderAll();
+            removals = new Removals(log, workspace, change).find();
+            renderOrNameCause();
             requireAllocated();
         } catch (RenderException e) {
             throw refusals.of(e.instance(), String.valueOf(e.getMessage()));
@@ -136,6 +140,19 @@ final class Rendering {
         });
     }
 
+    /** An instance that another service writes may fail only because that service has left it incomplete. */
+    private void renderOrNameCause() {
+        try {
+            renderAll();
+        } catch (RenderException e) {
+            if (output(e.instance().target()).keepsForPeople(e.instance().path())) {
+                throw refusals.of(e.instance(), Refusals.KEPT_FOR_PEOPLE);
+            }
+            requireAllocated();
+            throw e;
+        }
+    }
+
     private void renderAll() {
         workspace.drafted().forEach(this::output);
         for (Offer offer : change.outdated()) {
@@ -166,7 +183,7 @@ final class Rendering {
     }
 
     private TargetOutput output(TargetId target) {
-        return outputs.computeIfAbsent(target, _ -> new TargetOutput(workspace, target));
+        return outputs.computeIfAbsent(target, _ -> new TargetOutput(workspace, target, removals));
     }
 
     private void scheduleReaders() {

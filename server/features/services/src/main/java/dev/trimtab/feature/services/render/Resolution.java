@@ -40,6 +40,9 @@ final class Resolution {
     /** The claims that adopt a person's value, or hand theirs to people. */
     final List<Claim> transferred = new ArrayList<>();
 
+    /** The adopted nodes that were deleted, and come back as adopted ones. */
+    final Set<NodeKey> readopted = new HashSet<>();
+
     private final HandChange hand;
     private final Claims before;
     private final Set<NodeKey> detached;
@@ -101,7 +104,8 @@ final class Resolution {
         return hand.claims(slot)
                 || (hand.bringsBack(slot) && !before.overridden().contains(key))
                 || (before.preset().contains(key)
-                        && (hand.command().isUndoForAdapters()
+                        && ((hand.command().isUndoForAdapters()
+                                        && hand.undone().wasPreset(key).orElse(true))
                                 || before.adopter(key).stream().allMatch(this::staysClaimed)));
     }
 
@@ -142,6 +146,14 @@ final class Resolution {
             settleDifference(slot, value, old, winner);
         }
         hand.undone().wasPreset(key).ifPresent(was -> restoreShare(slot, winner, was));
+        if (writes.containsKey(slot)
+                && hand.removals().stream()
+                        .anyMatch(removal -> removal.wasPreset(key).orElse(false))) {
+            restoreShare(slot, winner, true);
+        }
+        if (old == null && value == null && after.preset().contains(key)) {
+            readopted.add(key);
+        }
     }
 
     /** Makes a deleted value an adopted one again, or a detached one the instance's alone. */

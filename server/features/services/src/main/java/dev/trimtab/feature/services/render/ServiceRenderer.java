@@ -11,7 +11,8 @@ import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.TransactionLog;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -40,12 +41,14 @@ public final class ServiceRenderer implements Renderer {
     private final Models models;
     private final Authorizer authorizer;
     private final PresetRecords records;
+    private final TransactionLog log;
 
-    public ServiceRenderer(CatalogReader catalogs, Models models, Authorizer authorizer, RecordStore store) {
+    public ServiceRenderer(CatalogReader catalogs, Models models, Authorizer authorizer, ConfigStore store) {
         this.catalogs = catalogs;
         this.models = models;
         this.authorizer = authorizer;
         this.records = new PresetRecords(store);
+        this.log = store;
     }
 
     @Override
@@ -89,7 +92,7 @@ public final class ServiceRenderer implements Renderer {
                 after,
                 catalogs.compile(after, workspace.models()::find));
         change.requireValid();
-        return new Rendering(workspace, change, authorizer).run(records);
+        return new Rendering(workspace, change, authorizer).run(records, log);
     }
 
     /** A definition names a role, so whoever writes it has that role. */

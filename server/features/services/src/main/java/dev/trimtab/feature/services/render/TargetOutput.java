@@ -13,6 +13,7 @@ import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.claim.WithoutServices;
 import dev.trimtab.core.command.Check;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -45,6 +46,7 @@ final class TargetOutput {
     private final Workspace workspace;
     private final TargetId target;
     private final Claims before;
+    private final List<Transaction> removals;
     private final Set<Claim> added = new HashSet<>();
     private final Set<Claim> removed = new HashSet<>();
     private boolean isOutdated = true;
@@ -52,7 +54,8 @@ final class TargetOutput {
 
     private record Applied(HandChange hand, Set<NodeKey> touched, Resolution resolution, OutputWriter writer) {}
 
-    TargetOutput(Workspace workspace, TargetId target) {
+    TargetOutput(Workspace workspace, TargetId target, List<Transaction> removals) {
+        this.removals = removals;
         this.workspace = workspace;
         this.target = target;
         this.before = workspace.claimsBefore(target);
@@ -83,7 +86,7 @@ final class TargetOutput {
             return;
         }
         isOutdated = false;
-        HandChange hand = applied == null ? HandChange.of(workspace, target) : applied.hand();
+        HandChange hand = applied == null ? HandChange.of(workspace, target, removals) : applied.hand();
         SortedSet<NodeKey> touched = new TreeSet<>();
         Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within))
                 .forEach(claim -> touched.add(claim.node()));
@@ -160,6 +163,11 @@ final class TargetOutput {
                 records.changes(workspace.command(), target, applied.touched(), before, after)));
     }
 
+    /** Whether an entry has lost its last claim, and stays only for the values of people. */
+    boolean keepsForPeople(Path entry) {
+        return applied != null && applied.writer().inUse.contains(entry);
+    }
+
     /** A node that stays without a claim is people's. */
     private Map<String, Boolean> sharesBefore(Applied last) {
         Claims after = last.resolution().claims();
@@ -172,7 +180,9 @@ final class TargetOutput {
                     : Slot.of(last.hand().model(), node)
                             .map(slot -> slot.valueIn(root))
                             .isPresent();
-            if (had != has && before.winner(node) != null) {
+            if (had != has
+                    && (before.winner(node) != null
+                            || last.resolution().readopted.contains(node))) {
                 shares.put(node.toString(), had);
             }
         }

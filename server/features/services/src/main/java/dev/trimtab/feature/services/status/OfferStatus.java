@@ -9,6 +9,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.feature.services.catalog.Offer;
+import dev.trimtab.feature.services.template.Controls;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -86,19 +87,22 @@ final class OfferStatus {
             state.delete(at);
             return;
         }
-        Status status = home.read(
-                        PathResolver.logged(model, at.path().child("service").child("mode"))
-                                .id())
-                .map(mode -> mode.body().toString())
-                .filter(mode -> mode.equals("suspended") || mode.equals("detached"))
-                .map(Status::of)
-                .orElse(ofValues);
+        Status status = inactive(instance, home).orElse(ofValues);
         Status before = byEntry.put(instance.entry(), status);
         if (before != status) {
             counts.remove(before);
             counts.add(status);
             state.put(at, entry, status);
         }
+    }
+
+    /** Empty unless the instance is suspended or detached. */
+    Optional<Status> inactive(ServiceInstance instance, TargetSnapshot home) {
+        return home.read(PathResolver.logged(model, Controls.modeAt(instance.path()))
+                        .id())
+                .map(mode -> mode.body().toString())
+                .filter(mode -> mode.equals("suspended") || mode.equals("detached"))
+                .map(Status::of);
     }
 
     void show(Targets targets, Instant now) {

@@ -6,12 +6,14 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multiset;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.services.catalog.Offer;
 import dev.trimtab.feature.services.status.InstanceStatus.Share;
+import dev.trimtab.feature.services.template.Controls;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -106,10 +108,23 @@ public final class StatusTable {
     }
 
     private void update(ServiceInstance instance) {
-        Status worst = shares(instance).values().stream().map(Share::status).reduce(Status.NO_BACKEND, Status::orWorse);
+        boolean isOverriddenBelow = stacking.atAndBelow(instance).stream()
+                .anyMatch(lower -> !lower.equals(instance) && isStoppedByHand(lower));
+        Status worst = shares(instance).values().stream()
+                .map(Share::status)
+                .reduce(isOverriddenBelow ? Status.OVERRIDDEN : Status.NO_BACKEND, Status::orWorse);
         offerOf(instance)
                 .ifPresent(offer ->
                         offer.update(instance, Objects.requireNonNull(snapshots.get(instance.target())), worst));
+    }
+
+    /** Whether an instance is suspended or detached, and no template says so. */
+    private boolean isStoppedByHand(ServiceInstance instance) {
+        TargetSnapshot home = Objects.requireNonNull(snapshots.get(instance.target()));
+        return offerOf(instance)
+                        .flatMap(offer -> offer.inactive(instance, home))
+                        .isPresent()
+                && output(instance.target()).claims().winner(NodeKey.of(Controls.modeAt(instance.path()))) == null;
     }
 
     private SortedMap<TargetId, Share> shares(ServiceInstance top) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.engine.xpath.XSchema;
+import dev.trimtab.model.Path;
 import java.util.Optional;
 
 /** The leaves that {@code uses svc:instance} gives a list. */
@@ -17,6 +18,11 @@ public record Controls(XSchema mode, XSchema adopt) {
 
     private static Optional<XSchema> leaf(XSchema instances, String names) {
         return Schemas.below(instances, names).filter(found -> found.kind() == SchemaNode.Kind.LEAF);
+    }
+
+    /** The path of an instance's leaf {@code mode}. */
+    public static Path modeAt(Path instance) {
+        return instance.child("service").child("mode");
     }
 
     /** {@code active}, {@code suspended} or {@code detached}. */

@@ -1,0 +1,128 @@
+package dev.trimtab.feature.services.render;
+
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.candidate.TargetDraft;
+import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.history.TransactionCodec;
+import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.store.TransactionLog;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.feature.services.template.Controls;
+import dev.trimtab.feature.services.template.Schemas;
+import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+
+/**
+ * Finds the transactions that removed the values which a command brings back, by resuming an instance or by ending an override.
+ * Without them the values come back as new ones.
+ */
+record Removals(TransactionLog log, Workspace workspace, CatalogChange change) {
+    /** How many transactions of a target are searched. */
+    private static final int SEARCHED_MAX = 10_000;
+
+    private static final int PAGE = 50;
+
+    /** The newest first. To be called before anything is rendered. */
+    List<Transaction> find() {
+        NavigableMap<Long, Transaction> found = new TreeMap<>();
+        for (TargetId target : workspace.drafted()) {
+            search(target, resumedModes(target), Removals::suspends, found);
+            search(
+                    target,
+                    restoredMembers(target),
+                    (earlier, member) -> earlier.before(member).isPresent(),
+                    found);
+        }
+        return List.copyOf(found.reversed().values());
+    }
+
+    private static boolean suspends(Undone earlier, YangInstanceIdentifier mode) {
+        return earlier.covers(mode)
+                && earlier.before(mode)
+                        .filter(leaf -> leaf.body().equals("suspended"))
+                        .isEmpty();
+    }
+
+    /** For each node, adds the newest transaction that passes the test. */
+    private void search(
+            TargetId target,
+            Stream<Instance> nodes,
+            BiPredicate<Undone, YangInstanceIdentifier> test,
+            Map<Long, Transaction> found) {
+        Set<YangInstanceIdentifier> open = nodes.map(Instance::id).collect(Collectors.toCollection(HashSet::new));
+        Deque<CommittedTransaction> page = new ArrayDeque<>();
+        long index = Long.MAX_VALUE;
+        for (int searched = 0; searched < SEARCHED_MAX && !open.isEmpty(); searched++) {
+            if (page.isEmpty() && !page.addAll(log.before(target, index, PAGE))) {
+                return;
+            }
+            Transaction transaction = TransactionCodec.decode(page.remove());
+            index = transaction.index();
+            var earlier = new Undone(
+                    workspace.draft(target).model(), transaction.targets().get(target));
+            if (open.removeIf(node -> test.test(earlier, node))) {
+                found.put(index, transaction);
+            }
+        }
+    }
+
+    /** The leaves {@code mode} that cease to be {@code suspended}. */
+    private Stream<Instance> resumedModes(TargetId target) {
+        return change.before().byTarget().get(target).stream()
+                .filter(offer -> offer.home().id().equals(target)
+                        && change.after().offers().containsKey(offer.id()))
+                .flatMap(offer -> change.templatesBefore().of(offer).stream())
+                .filter(template -> template.models()
+                        .getFirst()
+                        .model()
+                        .equals(workspace.draft(target).model()))
+                .flatMap(template -> resumedModes(target, template));
+    }
+
+    private Stream<Instance> resumedModes(TargetId target, Template template) {
+        TargetDraft draft = workspace.draft(target);
+        Controls controls = template.controls();
+        Set<Prefix> edited = draft.edits().stream()
+                .map(edit -> PathResolver.logged(draft.model(), edit.path()))
+                .filter(node -> Schemas.isWithin(controls.mode().node(), node.schema()))
+                .map(node -> Prefix.of(node, Schemas.lists(template.instances())))
+                .collect(Collectors.toSet());
+        BiFunction<Inputs, String, Set<Path>> withMode =
+                (inputs, mode) -> inputs.entries(target, template.instances(), edited).stream()
+                        .filter(entry -> controls.modeOf(entry).equals(mode))
+                        .map(Inputs::path)
+                        .collect(Collectors.toSet());
+        Set<Path> suspended = withMode.apply(new Inputs(workspace::before), "suspended");
+        return suspended.isEmpty()
+                ? Stream.empty()
+                : withMode.apply(new Inputs(workspace.after()), "active").stream()
+                        .filter(suspended::contains)
+                        .map(entry -> PathResolver.logged(draft.model(), Controls.modeAt(entry)));
+    }
+
+    /** The members of ordered lists that were deleted during an override. */
+    private Stream<Instance> restoredMembers(TargetId target) {
+        return workspace.command().source() != Source.SERVICE
+                ? Stream.empty()
+                : workspace.claimsBefore(target).overridden().stream()
+                        .flatMap(node -> Slot.of(workspace.draft(target).model(), node).stream())
+                        .map(Slot::at)
+                        .filter(at -> at.schema().orderedByUser());
+    }
+}
