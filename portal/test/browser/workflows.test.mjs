@@ -49,6 +49,21 @@ describe('a workflow', () => {
     assert.equal(slice.mbr.uplink, '200000000');
   });
 
+  it('keeps its form and the focus while the rights are read again', async () => {
+    const page = await portal.signedIn('workflows');
+    await page.getByRole('link', { name: 'Start Slice from a template' }).click();
+    await page.getByLabel('Name of the new slice').fill('ga');
+    await page.route('**/api/v1/rights?*', () => undefined); // never answered
+    const asked = page.waitForRequest('**/api/v1/rights?*');
+    const binding = '/system/v1.0.x/system/system/bindings/binding/passing';
+    await portal.request('PUT', binding, { role: 'reader', group: ['passing'], target: ['acme'] });
+    await portal.request('DELETE', binding);
+    await asked;
+
+    await page.keyboard.type('te');
+    assert.equal(await page.evaluate(() => document.activeElement.value), 'gate');
+  });
+
   it('asks on the first page, and goes on with the answer', async () => {
     await portal.request('PUT', '/api/v1/targets/system/data?path=/system/workflows/workflow[name=gold][version=1.0.0]', { name: 'gold', version: '1.0.0', group: ['operator'], definition: GOLD });
     await portal.request('POST', '/api/v1/workflows/gold/instances', {});

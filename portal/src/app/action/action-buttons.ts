@@ -4,9 +4,10 @@ import { Problem } from '../api/problem';
 import { Rights } from '../api/rights';
 import { placesOfActions } from '../model/actions';
 import { brief, label, withoutModule } from '../model/names';
-import { descend, Path } from '../model/path';
+import { descend, formatPath, Path } from '../model/path';
 import { Schema } from '../model/schema';
 import { Attempt } from '../ui/attempt';
+import { latest } from '../ui/latest';
 import { ProblemNote } from '../ui/problem-note';
 import { openAction } from './open';
 
@@ -15,9 +16,9 @@ import { openAction } from './open';
   selector: 'tt-action-buttons',
   imports: [ProblemNote],
   template: `
-    @if (actions.hasValue() && actions.value().length) {
+    @if (shown()?.length) {
       <div class="row" role="group" aria-label="Actions">
-        @for (one of actions.value(); track one.action.path) {
+        @for (one of shown(); track one.action.path) {
           <button type="button" class="button" [title]="brief(one.action.input.description)" (click)="open(one.action)">
             {{ one.title }}
           </button>
@@ -55,6 +56,7 @@ export class ActionButtons {
       return (await Promise.all(keys.map(ofPlace))).flat();
     },
   });
+  protected readonly shown = latest(this.actions, () => this.target() + formatPath(this.path()));
 
   protected open(action: NodeAction): Promise<boolean> {
     return this.attempt.run(async () => (await openAction(this.injector, action)) && this.called.emit());

@@ -1,4 +1,4 @@
-import { inject, Injectable, resource, signal, Signal } from '@angular/core';
+import { inject, Injectable, signal } from '@angular/core';
 import type { components } from '@api';
 import { formatPath, Path } from '../model/path';
 import { Http } from './http';
@@ -56,24 +56,4 @@ export class Rights {
     const { rights } = await this.http.get(url('/api/v1/rights'), { target, path: formatPath(path) });
     return new Map(rights.map(({ action, access }) => [action, access]));
   }
-}
-
-/** How much of what a page shows may be changed; nothing until that is known. */
-export function writeAccess(target: Signal<string>, path: Signal<Path>): () => Access {
-  const rights = inject(Rights);
-  const access = resource({
-    params: () => ({ target: target(), path: path(), version: rights.version() }),
-    loader: ({ params: { target, path } }) => rights.access('write', target, path),
-  });
-  return () => (access.hasValue() ? access.value() : 'none');
-}
-
-/** Whether a change of these targets may be undone; not until that is known. */
-export function mayUndo(targets: Signal<string[]>): () => boolean {
-  const rights = inject(Rights);
-  const access = resource({
-    params: () => ({ targets: targets(), version: rights.version() }),
-    loader: ({ params }) => Promise.all(params.targets.map(target => rights.access('rollback', target))),
-  });
-  return () => access.hasValue() && access.value().length > 0 && access.value().every(one => one !== 'none');
 }

@@ -1,8 +1,8 @@
 import { Component, computed, input, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { writeAccess } from '../api/rights';
 import { SYSTEM } from '../api/targets';
 import { parsePath } from '../model/path';
+import { writeAccess } from './access';
 import { Icon } from './icon';
 
 /** The button on the page of a feature that leads to the guide of its list in the server's settings, for those who may add to it. */

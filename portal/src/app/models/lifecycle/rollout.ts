@@ -1,6 +1,6 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { writeAccess } from '../../api/rights';
+import { writeAccess } from '../../ui/access';
 import { Rollouts, Wave } from './rollouts-api';
 import { SYSTEM } from '../../api/targets';
 import { INSTANCES } from '../../api/workflows';

@@ -1,7 +1,7 @@
 import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
+import { writeAccess } from '../../ui/access';
 import { Lifecycle } from './lifecycle-api';
-import { writeAccess } from '../../api/rights';
 import { Rollouts } from './rollouts-api';
 import { SYSTEM } from '../../api/targets';
 import { INSTANCES } from '../../api/workflows';

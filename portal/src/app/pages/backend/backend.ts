@@ -3,11 +3,11 @@ import { Component, computed, inject, input, linkedSignal, resource, signal } fr
 import { Router, RouterLink } from '@angular/router';
 import { Edit, Operation } from '../../api/change-sets';
 import { Events, isAbout } from '../../api/events';
-import { writeAccess } from '../../api/rights';
 import { Found, State, SYSTEM, SystemState, Targets, TARGETS } from '../../api/targets';
 import { Basket } from '../../api/basket';
 import { inSentence, label, plural, withoutModule } from '../../model/names';
 import { child, formatPath } from '../../model/path';
+import { writeAccess } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { Crumbs } from '../../ui/crumbs';

@@ -4,7 +4,6 @@ import { toSignal } from '@angular/core/rxjs-interop';
 import { ActivatedRoute, Router, RouterLink } from '@angular/router';
 import { Configurations } from '../../api/configurations';
 import { Events, isAbout } from '../../api/events';
-import { writeAccess } from '../../api/rights';
 import { Basket } from '../../api/basket';
 import { columns, Columns, possibleColumns } from '../../model/columns';
 import { Field, valueAt } from '../../model/fields';
@@ -14,6 +13,7 @@ import { descend, entryOf, formatPath, Path, schemaPath } from '../../model/path
 import { isState, Schema } from '../../model/schema';
 import { MASK } from '../../model/values';
 import { csvOf, headersOf, sheetFields, tableOf } from '../../model/sheet';
+import { writeAccess } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
 import { CopyButton } from '../../ui/copy-button';
 import { Crumbs } from '../../ui/crumbs';

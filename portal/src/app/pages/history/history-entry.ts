@@ -1,9 +1,9 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { mayUndo } from '../../api/rights';
 import { editsOf, Transaction, Transactions } from '../../api/transactions';
 import { nameOf } from '../../model/objects';
 import { contains, formatPath, parsePath, Path } from '../../model/path';
+import { mayUndo } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { EditsTable } from '../../ui/edits-table';
 import { Outcome } from '../../ui/outcome';

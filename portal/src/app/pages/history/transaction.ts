@@ -1,11 +1,11 @@
 import { booleanAttribute, Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Events } from '../../api/events';
-import { mayUndo } from '../../api/rights';
 import { SYSTEM, TARGETS } from '../../api/targets';
 import { editsOf, Transactions } from '../../api/transactions';
 import { parsePath } from '../../model/path';
 import { namesAdded } from '../../model/relative';
+import { mayUndo } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { EditsTable } from '../../ui/edits-table';
 import { Icon } from '../../ui/icon';

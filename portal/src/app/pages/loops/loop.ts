@@ -1,12 +1,12 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { ChangeSets, Edit, Effect } from '../../api/change-sets';
-import { writeAccess } from '../../api/rights';
 import { SYSTEM } from '../../api/targets';
 import { Loop, Telemetry } from '../../api/telemetry';
 import { editsOf } from '../../api/transactions';
 import { Basket } from '../../api/basket';
 import { child, formatPath, parsePath } from '../../model/path';
+import { writeAccess } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';

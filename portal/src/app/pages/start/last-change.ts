@@ -1,8 +1,8 @@
 import { Component, computed, inject, input, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Events, isAbout } from '../../api/events';
-import { mayUndo } from '../../api/rights';
 import { Transactions } from '../../api/transactions';
+import { mayUndo } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { latest } from '../../ui/latest';
 import { renewal } from '../../ui/renewal';

@@ -1,11 +1,11 @@
 import { JsonPipe } from '@angular/common';
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { writeAccess } from '../../api/rights';
 import { Session } from '../../api/session';
 import { SYSTEM } from '../../api/targets';
 import { Decision, INSTANCES, Step, Workflows } from '../../api/workflows';
 import { label } from '../../model/names';
+import { writeAccess } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { latest } from '../../ui/latest';

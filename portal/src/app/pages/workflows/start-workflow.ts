@@ -1,10 +1,10 @@
 import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
 import { Edit } from '../../api/change-sets';
-import { writeAccess } from '../../api/rights';
 import { SYSTEM } from '../../api/targets';
 import { INSTANCES, Plan, WORKFLOWS, Workflows } from '../../api/workflows';
 import { formatPath } from '../../model/path';
+import { writeAccess } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
 import { EffectsNote } from '../../ui/effects-note';

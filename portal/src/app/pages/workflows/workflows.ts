@@ -1,11 +1,11 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
-import { writeAccess } from '../../api/rights';
 import { SYSTEM } from '../../api/targets';
 import { Included, Instance, INSTANCES, WORKFLOWS, Workflows } from '../../api/workflows';
 import { Basket } from '../../api/basket';
 import { label } from '../../model/names';
 import { formatPath } from '../../model/path';
+import { writeAccess } from '../../ui/access';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { Empty } from '../../ui/empty';

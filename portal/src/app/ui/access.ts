@@ -1,0 +1,27 @@
+// Rights as signals for pages. The last answer stays while they are read again, so that no open form is rebuilt.
+import { inject, resource, Signal } from '@angular/core';
+import { Access, Rights } from '../api/rights';
+import { formatPath, Path } from '../model/path';
+import { latest } from './latest';
+
+/** How much of what a page shows may be changed; nothing until that is known. */
+export function writeAccess(target: Signal<string>, path: Signal<Path>): () => Access {
+  const rights = inject(Rights);
+  const access = resource({
+    params: () => ({ target: target(), path: path(), version: rights.version() }),
+    loader: ({ params: { target, path } }) => rights.access('write', target, path),
+  });
+  const known = latest(access, () => target() + formatPath(path()));
+  return () => known() ?? 'none';
+}
+
+/** Whether a change of these targets may be undone; not until that is known. */
+export function mayUndo(targets: Signal<string[]>): () => boolean {
+  const rights = inject(Rights);
+  const access = resource({
+    params: () => ({ targets: targets(), version: rights.version() }),
+    loader: ({ params }) => Promise.all(params.targets.map(target => rights.access('rollback', target))),
+  });
+  const known = latest(access, () => targets().join());
+  return () => targets().length > 0 && (known()?.every(one => one !== 'none') ?? false);
+}
