@@ -150,7 +150,7 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- For modules whose tests compute long. With the usual inlining, compiling takes as long as the tests. -->
     <test.compiler.optimising>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.compiler.optimising>
-    <!-- Tests that need a program that takes minutes to install, or that only repeat another test more often. -->
+    <!-- Tests that need a program that takes minutes to install, that only repeat another test more often, or that restart many servers. -->
     <test.excludedGroups>thorough</test.excludedGroups>
     <test.forks>2</test.forks>
     <test.groups/>
@@ -889,7 +889,7 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <argLine>-Xmx2g -XX:+UseParallelGC ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${atomix.addOpens} ${surefire.extraArgs}</argLine>
+            <argLine>-Xmx2g -XX:+UseParallelGC -XX:MetaspaceSize=256m ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${atomix.addOpens} ${surefire.extraArgs}</argLine>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
             <trimStackTrace>true</trimStackTrace>

@@ -109,7 +109,9 @@ check_archive() {
     tar -C "$folder" -xzf "$archive"
     folder=$folder/$(basename "$archive" .tar.gz)
     ln -s "$folder/bin/trimtab" "$work/link"
-    check_programs "$work/link" "$folder"
+    local stages=(--stage phone) # the checkout's demo runs all of them
+    [ -z "${THOROUGH:-}" ] || stages=()
+    check_programs "$work/link" "$folder" "${stages[@]}"
     check_server "$work/link"
     echo 'the archive works'
 }
@@ -121,12 +123,15 @@ check_install() {
     ! "$home/trimtab" install "$work/taken" 2>/dev/null || fail 'install replaced a file that is not its own'
 
     "$home/trimtab" install "$prefix"
-    touch "$prefix/lib/trimtab/app/lib/outdated.jar" "$prefix/lib/trimtab/data.key"
+    touch "$prefix/lib/trimtab/data.key"
     ! "$home/trimtab" install "$prefix" 2>/dev/null || fail "install deleted a user's file"
     rm "$prefix/lib/trimtab/data.key"
-    "$home/trimtab" install "$prefix"
-    [ ! -e "$prefix/lib/trimtab/app/lib/outdated.jar" ] || fail 'a jar of the earlier installation is left'
-    check_programs "$prefix/bin/trimtab" "$prefix/lib/trimtab" --stage phone # the archive has the same files, and ran all stages
+    if [ -n "${THOROUGH:-}" ]; then # each installation takes minutes
+        touch "$prefix/lib/trimtab/app/lib/outdated.jar"
+        "$home/trimtab" install "$prefix"
+        [ ! -e "$prefix/lib/trimtab/app/lib/outdated.jar" ] || fail 'a jar of the earlier installation is left'
+    fi
+    check_programs "$prefix/bin/trimtab" "$prefix/lib/trimtab" --stage phone # the archive has the same files
     echo 'the installation works'
 }
 

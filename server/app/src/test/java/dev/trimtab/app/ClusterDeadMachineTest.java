@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The machine of a node dies without closing its sockets, and the node returns under its name at another address. */
-@Tag("slow")
+@Tag("thorough")
 class ClusterDeadMachineTest {
     private final String name = TestNames.of(Relay.ADDRESS);
 

@@ -144,6 +144,7 @@ class ClusterMembershipTest {
     }
 
     @Test
+    @Tag("thorough")
     void fiveNodesGoOnWithoutTwo() throws Exception {
         try (var cluster = new TestCluster(folder).create(5, Map.of())) {
             assertThat(StatusText.of(cluster.status(5))).contains("2 nodes may fail.");
@@ -160,6 +161,7 @@ class ClusterMembershipTest {
     }
 
     @Test
+    @Tag("thorough")
     void longAbsentNodeCatchesUpFromASnapshotWithItsHistory() throws Exception {
         Map<String, String> often = Map.of("cluster-snapshot-kibibytes", "64");
         try (var cluster = new TestCluster(folder).create(3, often)) {
@@ -198,6 +200,7 @@ class ClusterMembershipTest {
     }
 
     @Test
+    @Tag("thorough")
     void versionIsRaisedOnlyWhenAllMembersKnowIt() throws Exception {
         int next = ClusterSettings.VERSION + 1;
         try (var cluster = new TestCluster(folder).create(3, Map.of())) {
@@ -235,6 +238,7 @@ class ClusterMembershipTest {
     }
 
     @Test
+    @Tag("thorough")
     void survivorOfALostMajorityIsRecoveredWithAllThatItHad() throws Exception {
         try (var cluster = new TestCluster(folder).create(3, Map.of())) {
             cluster.addTarget(1, "kept");
@@ -259,6 +263,7 @@ class ClusterMembershipTest {
     }
 
     @Test
+    @Tag("thorough")
     void clusterWhoseNodesAreAllLostIsRestoredFromABackup() throws Exception {
         try (var cluster = new TestCluster(folder).create(2, Map.of())) {
             cluster.addTarget(2, "saved");

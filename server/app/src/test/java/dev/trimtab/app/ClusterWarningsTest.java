@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the status, the metrics and the audit log say of nodes that need attention. */
-@Tag("slow")
+@Tag("thorough")
 class ClusterWarningsTest {
     @TempDir
     private Path folder;

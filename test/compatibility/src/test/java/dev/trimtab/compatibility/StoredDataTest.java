@@ -56,6 +56,7 @@ class StoredDataTest {
     }
 
     @Test
+    @Tag("thorough")
     void migrationThatIsKilledLosesNothing() throws Exception {
         Release.FORMAT_1.unpackStored(folder);
         long seed = System.nanoTime();
@@ -72,6 +73,7 @@ class StoredDataTest {
 
     /** The files move within a millisecond, so the test puts the folder into the state between two moves. */
     @Test
+    @Tag("thorough")
     void migrationThatStoppedBetweenTwoMovesIsFinished() throws Exception {
         Path data = Release.FORMAT_1.unpackStored(folder).resolve("data");
         killWhenThereIs("data/audit", 0);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What programs and repositories see when the leader of three real nodes is killed. */
-@Tag("slow")
+@Tag("thorough")
 class ClusterUsersTest {
     private static final Duration SETTLED = FaultyCluster.SETTLED;
     private static final String QCI = "/traffic-class[traffic-class-id=gold]/qci";

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>Every test begins where the last one ended, because a start of the server takes longer than most tests.
  */
-@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("thorough")
 class RestartsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Duration SETTLED = Duration.ofSeconds(60);

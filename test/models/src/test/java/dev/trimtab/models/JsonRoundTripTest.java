@@ -48,7 +48,7 @@ class JsonRoundTripTest {
     @EnumSource(names = {"AETHER_20", "AETHER_21", "SYSTEM"})
     void treesOfOurModels(TestedModel tested) {
         LoadedModel model = tested.load();
-        for (int seed = 1; seed <= Scale.of(25, 100); seed++) {
+        for (int seed = 1; seed <= Scale.of(10, 100); seed++) {
             var dice = new Dice(seed);
             Document document = new TreeGenerator(model, dice, 0).document(dice.between(1, SIZE_MAX));
 
@@ -101,7 +101,7 @@ class JsonRoundTripTest {
         assumeTrue(YanglintSession.isInstalled(), YanglintSession.ABSENT);
         Judge judge = Judge.of(model.load());
         try (var yanglint = YanglintSession.start(folder, judge.model().description())) {
-            for (int seed = 1; seed <= Scale.of(4, 15); seed++) {
+            for (int seed = 1; seed <= Scale.of(2, 15); seed++) {
                 var dice = new Dice(seed);
                 var generator = new TreeGenerator(judge.model(), dice, 0);
                 Document document = generator.document(dice.between(1, SIZE_MAX));

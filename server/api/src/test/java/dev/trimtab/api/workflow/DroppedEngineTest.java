@@ -15,9 +15,11 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine is dropped again and again, at any point, and built anew on the same store. */
+@Tag("thorough")
 final class DroppedEngineTest {
     private static final int INSTANCES = 1000;
     private static final String COUNT = """
