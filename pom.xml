@@ -154,7 +154,7 @@
     <test.excludedGroups>thorough</test.excludedGroups>
     <test.forks>2</test.forks>
     <test.groups/>
-    <!-- A test that hangs fails with a thread dump. The longest one takes a fifth of this. -->
+    <!-- A test that hangs fails with a thread dump. -->
     <test.timeout>25 m</test.timeout>
     <surefire.extraArgs/>
     <!-- See dev.trimtab.testing.Scale. -->

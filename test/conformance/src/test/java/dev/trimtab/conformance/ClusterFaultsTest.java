@@ -37,9 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run, and {@code -Dtrimtab.faults.minutes=M} ends it earlier. After a failure the nodes' output stays in the folder that is printed.
  */
-@Tag("slow")
+@Tag("thorough")
 class ClusterFaultsTest {
-    private static final int ROUNDS = Integer.getInteger("trimtab.faults.rounds", Scale.of(4, 20));
+    private static final int ROUNDS =
+            Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 20));
     private static final Duration LONGEST =
             Duration.ofMinutes(Long.getLong("trimtab.faults.minutes", Integer.MAX_VALUE));
     private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
