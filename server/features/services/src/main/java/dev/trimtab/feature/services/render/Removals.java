@@ -3,10 +3,9 @@ package dev.trimtab.feature.services.render;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.history.ReverseHistory;
 import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.history.TransactionCodec;
-import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.TransactionLog;
+import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.feature.services.template.Controls;
@@ -14,8 +13,6 @@ import dev.trimtab.feature.services.template.Schemas;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +29,9 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
  * Finds the transactions that removed the values which a command brings back, by resuming an instance or by ending an override.
  * Without them the values come back as new ones.
  */
-record Removals(TransactionLog log, Workspace workspace, CatalogChange change) {
+record Removals(ConfigStore store, Workspace workspace, CatalogChange change) {
     /** How many transactions of a target are searched. */
     private static final int SEARCHED_MAX = 10_000;
-
-    private static final int PAGE = 50;
 
     /** The newest first. To be called before anything is rendered. */
     List<Transaction> find() {
@@ -66,18 +61,16 @@ record Removals(TransactionLog log, Workspace workspace, CatalogChange change) {
             BiPredicate<Undone, YangInstanceIdentifier> test,
             Map<Long, Transaction> found) {
         Set<YangInstanceIdentifier> open = nodes.map(Instance::id).collect(Collectors.toCollection(HashSet::new));
-        Deque<CommittedTransaction> page = new ArrayDeque<>();
-        long index = Long.MAX_VALUE;
-        for (int searched = 0; searched < SEARCHED_MAX && !open.isEmpty(); searched++) {
-            if (page.isEmpty() && !page.addAll(log.before(target, index, PAGE))) {
-                return;
-            }
-            Transaction transaction = TransactionCodec.decode(page.remove());
-            index = transaction.index();
+        if (open.isEmpty()) {
+            return;
+        }
+        ReverseHistory history = ReverseHistory.of(store, target, Long.MAX_VALUE);
+        for (int searched = 0; searched < SEARCHED_MAX && !open.isEmpty() && history.hasNext(); searched++) {
+            Transaction transaction = history.next();
             var earlier = new Undone(
                     workspace.draft(target).model(), transaction.targets().get(target));
             if (open.removeIf(node -> test.test(earlier, node))) {
-                found.put(index, transaction);
+                found.put(transaction.index(), transaction);
             }
         }
     }

@@ -11,7 +11,7 @@ import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.store.TransactionLog;
+import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
@@ -67,7 +67,7 @@ final class Rendering {
         this.schedule = new Schedule(change.after(), change.templates(), before);
     }
 
-    Map<TargetId, Rendered> run(PresetRecords records, TransactionLog log) {
+    Map<TargetId, Rendered> run(PresetRecords records, ConfigStore store) {
         try {
             change.requireNoInstancesLeft(workspace);
             Multimaps.index(allocations(true), Operation::target)
@@ -76,7 +76,7 @@ final class Rendering {
             if (workspace.drafted().stream().anyMatch(this::hasInvalidInstances)) {
                 return Map.of(); // validation refuses the command, and says it better
             }
-            removals = new Removals(log, workspace, change).find();
+            removals = new Removals(store, workspace, change).find();
             renderOrNameCause();
             requireAllocated();
         } catch (RenderException e) {

@@ -12,7 +12,6 @@ import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.TransactionLog;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -41,14 +40,14 @@ public final class ServiceRenderer implements Renderer {
     private final Models models;
     private final Authorizer authorizer;
     private final PresetRecords records;
-    private final TransactionLog log;
+    private final ConfigStore store;
 
     public ServiceRenderer(CatalogReader catalogs, Models models, Authorizer authorizer, ConfigStore store) {
         this.catalogs = catalogs;
         this.models = models;
         this.authorizer = authorizer;
         this.records = new PresetRecords(store);
-        this.log = store;
+        this.store = store;
     }
 
     @Override
@@ -92,7 +91,7 @@ public final class ServiceRenderer implements Renderer {
                 after,
                 catalogs.compile(after, workspace.models()::find));
         change.requireValid();
-        return new Rendering(workspace, change, authorizer).run(records, log);
+        return new Rendering(workspace, change, authorizer).run(records, store);
     }
 
     /** A definition names a role, so whoever writes it has that role. */
