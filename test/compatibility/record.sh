@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
 # Records what later releases must keep, by running a built checkout of a release: docs/upgrading.md.
 #
-#   test/compatibility/record.sh CHECKOUT
+#   test/compatibility/record.sh CHECKOUT NUMBER
 #
-# Writes src/test/resources/releases/COMMIT/ beside this script. It needs JAVA_HOME, curl, openssl and .tools/bin/buf.
+# Writes src/test/resources/releases/COMMIT/ beside this script. NUMBER chooses the addresses in the recording: take one that the class
+# Release does not have yet. It needs JAVA_HOME, curl, jq, openssl, a build of this checkout, and buf and netconfd in its .tools.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
+home=$here/../..
 release=$(readlink -f "$1")
 out=$here/src/test/resources/releases/$(git -C "$release" rev-parse --short=8 HEAD)
 work=$(mktemp -d)
@@ -14,12 +16,16 @@ mkdir -p "$out" "$work/stored/expected" "$work/api"
 cd "$work/stored"
 export TRIMTAB_SESSION=$work/session.json
 url=http://127.0.0.1:19080
-# The tests start the recorded server, and it calls its adapter: an address that no other test uses.
-adapter_host=127.77.0.1
+# The tests start the recorded server, and it calls its backends: addresses that no other test uses.
+backend_host=127.77.0.$2
+cluster_port=$((9630 + 10 * $2))
 
 await() { for _ in $(seq 600); do "$@" > /dev/null 2>&1 && return; sleep 0.2; done; echo "timed out: $*" >&2; return 1; }
 trimtab() { "$release/trimtab" "$@" > /dev/null; }
 api() { curl -sS --fail-with-body -u "admin:$password" -H 'Content-Type: application/json' "${@:2}" "$url$1"; }
+
+# shellcheck source=test/compatibility/record-features.sh
+. "$here/record-features.sh"
 
 start_server() {
     printf 'gnmi-port = 0\nrest-port = 19080\n' > "$work/settings"
@@ -28,12 +34,11 @@ start_server() {
     await grep 'REST at' "$work/server.log"
 }
 
-start_backend() {
-    echo 'void main() throws Exception { dev.trimtab.fixtures.sdcore.SimulatedSdCore.start(19500); Thread.sleep(600_000); }' > "$work/Core.java"
-    "$JAVA_HOME/bin/java" -cp "$release/test/fixtures/target/trimtab-demo.jar" "$work/Core.java" > /dev/null 2>&1 &
-    "$release/trimtab" sd-core --listen "$adapter_host:19400" --data adapter > "$work/adapter.log" 2>&1 &
+start_backends() {
+    "$JAVA_HOME/bin/java" -cp "$home/test/fixtures/target/trimtab-demo.jar" "$here/Backends.java" "$home" "$work" "$backend_host" > "$work/backends.log" &
+    "$release/trimtab" sd-core --listen "$backend_host:19400" --data adapter > "$work/adapter.log" 2>&1 &
     adapter=$!
-    await curl -s http://127.0.0.1:19500/
+    await grep 'backends are ready' "$work/backends.log"
     await grep 'adapter at' "$work/adapter.log"
 }
 
@@ -77,7 +82,7 @@ add_member() {
     cp -r data member/data
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=member -addext subjectAltName=IP:127.0.0.1 \
         -keyout "$work/member.key" -out "$work/member.crt" 2> /dev/null
-    printf '%s\n' "data = $PWD/member/data" "data-key = $PWD/data.key" 'gnmi-port = 0' 'rest-port = 19080' 'cluster-address = 127.0.0.1:9640' \
+    printf '%s\n' "data = $PWD/member/data" "data-key = $PWD/data.key" 'gnmi-port = 0' 'rest-port = 19080' "cluster-address = 127.0.0.1:$cluster_port" \
         "cluster-certificate = $work/member.crt" "cluster-key = $work/member.key" "cluster-authorities = $work/member.crt" > "$work/member"
     "$release/trimtab" up --config "$work/member" > "$work/member.log" 2>&1 &
     local member=$!
@@ -88,9 +93,10 @@ add_member() {
     kill -9 "$member"
 }
 
-start_backend
+start_backends
 start_server
 format=$(cut -d ' ' -f 2 data/FORMAT)
+has_features=$(git -C "$release" ls-files docs/services.md) # since 0.4.0
 password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
 printf %s "$password" > admin-password
 add_user
@@ -100,13 +106,14 @@ cp -r "$here/input/net" "$work/net"
 trimtab models add "$work/net" --name net --version 1.0.0 --implement net
 trimtab set --target system '/system/targets/target[name=lab]' '{"model": "net", "version": "1.0.0"}'
 trimtab set --target system '/system/targets/target[name=acme]' \
-    "{\"model\": \"aether\", \"version\": \"2.1.0\", \"connection\": {\"address\": \"$adapter_host\", \"port\": 19400, \"tls\": false}}"
+    "{\"model\": \"aether\", \"version\": \"2.1.0\", \"connection\": {\"address\": \"$backend_host\", \"port\": 19400, \"tls\": false}}"
 trimtab set --target acme / "$(cat "$here/input/acme.json")" --wait 60 --comment 'the first slices'
 trimtab set --target lab /net '{"rule": [{"name": "z"}, {"name": "a"}], "note": "Grüße"}'
 [ "$format" != 1 ] || fill_log
 trimtab set --target acme '/traffic-class[traffic-class-id=gold]/pdb' 100 --wait 60 --comment 'a shorter delay'
 trimtab set --target lab /net/gateway '2001:DB8:0:0::1'
 [ "$format" = 1 ] || add_records
+[ -z "$has_features" ] || add_features
 
 api /aether/v2.1.x/acme'?content=config' > expected/acme.json
 api /net/v1.0.x/lab'?content=config' > expected/lab.json
@@ -115,12 +122,13 @@ api /api/v1/transactions > expected/transactions.json
 for document in api/v1 aether/v2.0.x aether/v2.1.x system/v1.0.x; do
     [ "$format" = 1 ] || api "/openapi/$document.json" --create-dirs -o "$work/api/openapi/$document.json"
 done
+[ -z "$has_features" ] || check_deadlines
 kill -9 "$server" "$adapter"
 [ "$format" -lt 3 ] || add_member
 rm -rf plugins
 "$JAVA_HOME/bin/jar" -cMf "$out/stored.zip" .
 
-"$here/../../.tools/bin/buf" build "$release/proto/src/main/proto" --exclude-source-info -o "$out/protocols.binpb"
+"$home/.tools/bin/buf" build "$release/proto/src/main/proto" --exclude-source-info -o "$out/protocols.binpb"
 "$here/commands.sh" "$release/trimtab" > "$out/commands.txt"
 if [ "$format" != 1 ]; then
     cp "$release"/{model-plugins/{model-api,plugin-host},adapters/adapter-kit}/target/trimtab-*[0-9T].jar "$work/api"

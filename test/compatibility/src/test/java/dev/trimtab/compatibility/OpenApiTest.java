@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +30,7 @@ class OpenApiTest {
 
     @TestFactory
     @Tag("slow")
-    Stream<DynamicTest> nothingIsRemoved(@TempDir Path folder) {
+    Stream<DynamicTest> nothingIsRemoved(@TempDir Path folder) throws IOException {
         Map<String, JsonNode> served = servedDocuments(folder.resolve("server"));
         return Stream.of(Release.values())
                 .filter(release -> release != Release.FORMAT_1)
@@ -48,14 +46,11 @@ class OpenApiTest {
                 }));
     }
 
-    private static Map<String, JsonNode> servedDocuments(Path folder) {
-        try (ServerProcess server = Release.startToday(folder);
-                var clients = new Clients(server)) {
+    private static Map<String, JsonNode> servedDocuments(Path folder) throws IOException {
+        try (var server = new CurrentServer(folder)) {
             return DOCUMENTS.stream()
                     .map(name -> "openapi/" + name + ".json")
-                    .collect(Collectors.toMap(
-                            path -> path,
-                            path -> clients.rest("GET", "/" + path, "", "").body()));
+                    .collect(Collectors.toMap(path -> path, path -> server.get("/" + path)));
         }
     }
 

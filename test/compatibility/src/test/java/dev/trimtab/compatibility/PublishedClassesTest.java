@@ -13,6 +13,7 @@ import japicmp.config.Options;
 import japicmp.model.JApiClass;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,25 +32,24 @@ class PublishedClassesTest {
 
     static Stream<Arguments> modules() {
         return Stream.of(
-                Arguments.of("model-api", Release.FORMAT_2, TargetId.class),
-                Arguments.of("plugin-host", Release.FORMAT_2, PluginHost.class),
-                Arguments.of("adapter-kit", Release.FORMAT_2, AdapterServer.class),
-                Arguments.of("model-api", Release.FORMAT_3, TargetId.class),
-                Arguments.of("plugin-host", Release.FORMAT_3, PluginHost.class),
-                Arguments.of("adapter-kit", Release.FORMAT_3, AdapterServer.class),
-                Arguments.of("client", Release.FORMAT_3, Trimtab.class),
-                Arguments.of("model-api", Release.FORMAT_4, TargetId.class),
-                Arguments.of("plugin-host", Release.FORMAT_4, PluginHost.class),
-                Arguments.of("adapter-kit", Release.FORMAT_4, AdapterServer.class),
-                Arguments.of("client", Release.FORMAT_4, Trimtab.class));
+                        since(Release.FORMAT_2, "model-api", TargetId.class),
+                        since(Release.FORMAT_2, "plugin-host", PluginHost.class),
+                        since(Release.FORMAT_2, "adapter-kit", AdapterServer.class),
+                        since(Release.FORMAT_3, "client", Trimtab.class))
+                .flatMap(List::stream);
+    }
+
+    private static List<Arguments> since(Release first, String module, Class<?> member) {
+        return Stream.of(Release.values())
+                .filter(release -> release.compareTo(first) >= 0)
+                .map(release -> Arguments.of(module, release, member))
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("modules")
     void nothingIsRemovedOrChanged(String module, Release release, Class<?> member) throws Exception {
-        File released = release.unpackApi(folder)
-                .resolve("trimtab-" + module + "-0.1.0-SNAPSHOT.jar")
-                .toFile();
+        File released = releasedJar(module, release);
         var options = new JarArchiveComparatorOptions();
         options.getClassPathEntries().addAll(List.of(classPath().split(File.pathSeparator)));
 
@@ -61,6 +61,12 @@ class PublishedClassesTest {
                 .filter(one -> !one.isBinaryCompatible() || !one.isSourceCompatible())
                 .toList();
         assertThat(broken).withFailMessage(() -> report(broken)).isEmpty();
+    }
+
+    private File releasedJar(String module, Release release) throws IOException {
+        try (var jars = Files.newDirectoryStream(release.unpackApi(folder), "trimtab-" + module + "-*.jar")) {
+            return jars.iterator().next().toFile();
+        }
     }
 
     private static String classPath() {

@@ -1,13 +1,12 @@
 package dev.trimtab.compatibility;
 
-import dev.trimtab.fixtures.server.ServerProcess;
-import dev.trimtab.testing.Jars;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -15,33 +14,35 @@ import java.util.zip.ZipInputStream;
 /** A release of which {@code record.sh} has recorded data and interfaces. */
 enum Release {
     /** 0.1.0. */
-    FORMAT_1("4dc930ed"),
+    FORMAT_1("4dc930ed", 1),
     /** 0.2.0. */
-    FORMAT_2("e4900efb"),
+    FORMAT_2("e4900efb", 1),
     /** Shortly before 0.3.0, which is the commit 9e520822. */
-    FORMAT_3("9d522697"),
+    FORMAT_3("9d522697", 1),
     /** On the way to 0.4.0. */
-    FORMAT_4("5da8ead9");
+    FORMAT_4("5da8ead9", 1),
+    /** 0.4.0, which has format 4 too. */
+    VERSION_0_4_0("3f68d481", 2);
 
-    static final Path HOME = Path.of(System.getProperty("trimtab.home"));
-    /** Runs today's server from its jar alone, without the cache that {@link #startToday} uses. */
-    static final List<String> SERVER = List.of(
-            System.getProperty("java.home") + "/bin/java",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:TieredStopAtLevel=1",
-            "-Xmx768m",
-            "-jar",
-            HOME.resolve("server/app/target/trimtab-server.jar").toString());
+    private static final int BLOCK_BYTES = 1 << 16;
 
     private final String commit;
+    private final int number;
 
-    Release(String commit) {
+    /** @param number as {@code record.sh} got it */
+    Release(String commit, int number) {
         this.commit = commit;
+        this.number = number;
     }
 
-    /** Starts today's server on the folder {@code data} in {@code folder}. */
-    static ServerProcess startToday(Path folder) {
-        return ServerProcess.start(Jars.command("server/app/target/trimtab-server.jar", "768m"), folder, Map.of());
+    /** The host at which the recorded server calls its backends. */
+    String backendHost() {
+        return "127.77.0." + number;
+    }
+
+    /** The address of the recorded cluster member. */
+    String clusterAddress() {
+        return "127.0.0.1:" + (9630 + 10 * number);
     }
 
     /** Unpacks the server's and the adapter's folders, and in {@code expected} what the release answered. */
@@ -61,15 +62,30 @@ enum Release {
                 Path file = folder.resolve(entry.getName());
                 Files.createDirectories(entry.isDirectory() ? file : Objects.requireNonNull(file.getParent()));
                 if (!entry.isDirectory()) {
-                    Files.copy(zip, file);
+                    copySparse(zip, file);
                 }
             }
         }
         return folder;
     }
 
+    /** Raft's files are preallocated: up to 100 MB of a recording are zeros, which need not be written. */
+    private static void copySparse(InputStream in, Path file) throws IOException {
+        byte[] zeros = new byte[BLOCK_BYTES];
+        try (var out = new RandomAccessFile(file.toFile(), "rw")) {
+            for (byte[] block = in.readNBytes(BLOCK_BYTES); block.length > 0; block = in.readNBytes(BLOCK_BYTES)) {
+                if (Arrays.equals(block, zeros)) {
+                    out.seek(out.getFilePointer() + BLOCK_BYTES);
+                } else {
+                    out.write(block);
+                }
+            }
+            out.setLength(out.getFilePointer());
+        }
+    }
+
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ') + " of " + commit;
+        return name().toLowerCase(Locale.ROOT).replaceFirst("_", " ").replace('_', '.') + " of " + commit;
     }
 }

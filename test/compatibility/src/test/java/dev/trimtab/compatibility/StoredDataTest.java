@@ -1,17 +1,17 @@
 package dev.trimtab.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.app.start.DataKeyFile;
-import dev.trimtab.core.backup.BackupFile;
+import dev.trimtab.app.ServerStart;
+import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.core.start.StartException;
 import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.server.ClusterFiles;
-import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Jars;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -44,10 +43,9 @@ class StoredDataTest {
         Release.FORMAT_1.unpackStored(folder);
         byte[] users = Files.readAllBytes(folder.resolve("data/users.json"));
 
-        assertOpensWhole();
+        String output = assertOpensWhole();
 
-        assertThat(folder.resolve("server.log"))
-                .content()
+        assertThat(output)
                 .contains("kept in " + folder.resolve("data/format-1"), "all data is encrypted")
                 .doesNotContain("has the password");
         assertThat(folder.resolve("data/format-1/users.json")).hasBinaryContent(users);
@@ -56,7 +54,6 @@ class StoredDataTest {
     }
 
     @Test
-    @Tag("thorough")
     void migrationThatIsKilledLosesNothing() throws Exception {
         Release.FORMAT_1.unpackStored(folder);
         long seed = System.nanoTime();
@@ -73,10 +70,9 @@ class StoredDataTest {
 
     /** The files move within a millisecond, so the test puts the folder into the state between two moves. */
     @Test
-    @Tag("thorough")
     void migrationThatStoppedBetweenTwoMovesIsFinished() throws Exception {
         Path data = Release.FORMAT_1.unpackStored(folder).resolve("data");
-        killWhenThereIs("data/audit", 0);
+        ServerStart.upgrade(ServerConfig.parse(Map.of("data", data.toString())), _ -> {});
         Path built = Files.createDirectories(data.resolve("migrating/data"));
         for (String name : List.of("transactions", "origin", "FORMAT")) {
             Files.move(data.resolve(name), built.resolve(name));
@@ -95,8 +91,8 @@ class StoredDataTest {
             snapshot.write('!');
         }
 
-        assertThatIllegalStateException()
-                .isThrownBy(() -> Release.startToday(folder))
+        assertThatExceptionOfType(StartException.class)
+                .isThrownBy(() -> new CurrentServer(folder))
                 .withMessageContainingAll("cannot be migrated; it is unchanged", "the snapshot is damaged");
 
         assertThat(data.resolve("FORMAT")).hasContent("trimtab-store 1");
@@ -108,34 +104,27 @@ class StoredDataTest {
     void folderOpens(Release release) throws IOException {
         release.unpackStored(folder);
 
-        try (ServerProcess server = Release.startToday(folder);
-                var clients = new Clients(server)) {
-            assertWhole(server, clients);
-            assertRecordsOfFormat2(clients);
+        try (var server = new CurrentServer(folder)) {
+            assertWhole(server);
+            assertRecordsOfFormat2(server);
         }
 
         assertThat(folder.resolve("data/FORMAT")).content().startsWith("trimtab-store 4 ");
     }
 
-    /** The member was killed while a commit waited for confirmation. Its address is part of the folder. */
+    /** The member was killed while a commit waited for confirmation. */
     @ParameterizedTest
     @EnumSource(from = "FORMAT_3")
     void folderOfAClusterMemberOpensAndItsPendingCommitIsUndone(Release release) throws IOException {
         release.unpackStored(folder);
-        Map<String, String> settings =
-                new HashMap<>(ClusterFiles.make(folder.resolve("keys")).settings());
-        settings.put("data", folder.resolve("member/data").toString());
-        settings.put("data-key", folder.resolve("data.key").toString());
-        settings.put("cluster-address", "127.0.0.1:9640");
 
-        try (ServerProcess server = ServerProcess.start(Release.SERVER, folder, settings);
-                var clients = new Clients(server)) {
+        try (CurrentServer server = Source.MEMBER.open(release, folder)) {
             await().atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(
-                                    get(clients, "/api/v1/transactions").toString())
-                            .contains("was not confirmed in time"));
-            assertWhole(server, clients);
-            assertRecordsOfFormat2(clients);
+                    .untilAsserted(
+                            () -> assertThat(server.get("/api/v1/transactions").toString())
+                                    .contains("was not confirmed in time"));
+            assertWhole(server);
+            assertRecordsOfFormat2(server);
         }
     }
 
@@ -143,21 +132,16 @@ class StoredDataTest {
     @EnumSource(from = "FORMAT_2")
     void backupIsRestored(Release release) throws IOException {
         release.unpackStored(folder);
-        Files.move(folder.resolve("data"), folder.resolve("lost"));
 
-        new BackupFile(folder.resolve("backup.zip"))
-                .restore(folder.resolve("data"), new DataKeyFile(folder.resolve("data.key")).read());
-
-        try (ServerProcess server = Release.startToday(folder);
-                var clients = new Clients(server)) {
-            assertWhole(server, clients);
-            assertRecordsOfFormat2(clients);
+        try (CurrentServer server = Source.BACKUP.open(release, folder)) {
+            assertWhole(server);
+            assertRecordsOfFormat2(server);
         }
     }
 
     private void killWhenThereIs(String file, int delayMillis) throws Exception {
         Path settings = Files.writeString(folder.resolve("killed.properties"), "gnmi-port = 0\nrest-port = 0\n");
-        var command = new ArrayList<>(Release.SERVER);
+        var command = new ArrayList<>(Jars.command("server/app/target/trimtab-server.jar", "768m"));
         command.addAll(List.of("--config", settings.toString()));
         Path printed = folder.resolve("killed.log");
         Process process = new ProcessBuilder(command)
@@ -176,20 +160,22 @@ class StoredDataTest {
         }
     }
 
-    private void assertOpensWhole() throws IOException {
-        try (ServerProcess server = Release.startToday(folder);
-                var clients = new Clients(server)) {
-            assertWhole(server, clients);
+    /** Returns what the server has printed. */
+    private String assertOpensWhole() throws IOException {
+        try (var server = new CurrentServer(folder)) {
+            assertWhole(server);
+            return server.output();
         }
     }
 
-    private void assertWhole(ServerProcess server, Clients clients) throws IOException {
+    private void assertWhole(CurrentServer server) throws IOException {
+        Clients clients = server.clients();
         clients.commit("system", "/system/retention", "{\"days\": 36500}", TIMEOUT); // the recording grows old
-        assertThat(get(clients, "/aether/v2.1.x/acme?content=config")).isEqualTo(expected("acme"));
+        assertThat(server.get("/aether/v2.1.x/acme?content=config")).isEqualTo(expected("acme"));
         JsonNode lab = expected("lab");
         ((ObjectNode) lab.required("net")).put("gateway", "2001:db8::1"); // made canonical by the first start
-        assertThat(get(clients, "/net/v1.0.x/lab?content=config")).isEqualTo(lab);
-        assertHistory(clients);
+        assertThat(server.get("/net/v1.0.x/lab?content=config")).isEqualTo(lab);
+        assertHistory(server);
         assertThat(clients.getAs("viewer", server.password(), "/aether/v2.1.x/acme")
                         .status())
                 .isEqualTo(200);
@@ -197,34 +183,40 @@ class StoredDataTest {
                 .isEqualTo(404);
     }
 
-    private void assertHistory(Clients clients) throws IOException {
+    private void assertHistory(CurrentServer server) throws IOException {
         JsonNode recorded = expected("transactions").required("transactions");
         int newest = recorded.get(0).required("transaction").asInt();
         JsonNode present =
-                get(clients, "/api/v1/transactions?before=" + (newest + 1)).required("transactions");
+                server.get("/api/v1/transactions?before=" + (newest + 1)).required("transactions");
         assertThat(present).hasSize(newest);
+        // A NETCONF device drops an unconfirmed commit with the session, so that one is no longer "applied".
+        recorded.findParents("reason").stream()
+                .filter(target -> target.required("reason").asText().startsWith("as a confirmed commit"))
+                .forEach(target -> ((ObjectNode) target).remove(List.of("status", "reason")));
         assertContains(present, recorded, "transactions");
 
         String delay = "/aether/v2.1.x/acme/traffic-class/gold/pdb";
-        assertThat(get(clients, delay + "?revision=1").toString()).contains("150");
+        assertThat(server.get(delay + "?revision=1").toString()).contains("150");
         int shorter = newest - recorded.findValuesAsText("comment").indexOf("a shorter delay");
-        assertThat(clients.rest("POST", "/api/v1/transactions/" + shorter + "/rollback", "", "")
+        assertThat(server.clients()
+                        .rest("POST", "/api/v1/transactions/" + shorter + "/rollback", "", "")
                         .status())
                 .isEqualTo(200);
-        assertThat(get(clients, delay).toString()).contains("150");
+        assertThat(server.get(delay).toString()).contains("150");
     }
 
-    private void assertRecordsOfFormat2(Clients clients) throws IOException {
-        assertThat(get(clients, "/api/v1/service-accounts/ci").toString()).contains("pipeline", "reader@acme");
-        assertThat(clients.rest("PATCH", "/system/v1.0.x/system/system/workflows", "{}", "")
+    private void assertRecordsOfFormat2(CurrentServer server) throws IOException {
+        assertThat(server.get("/api/v1/service-accounts/ci").toString()).contains("pipeline", "reader@acme");
+        assertThat(server.clients()
+                        .rest("PATCH", "/system/v1.0.x/system/system/workflows", "{}", "")
                         .status())
                 .as("the stored workflow blocks no change")
                 .isEqualTo(200);
         String instance = "/api/v1/workflow-instances/"
                 + expected("instance").required("id").asText();
-        Clients.Answer approval = clients.rest("POST", instance + "/approval", "{\"approved\": true}", "");
+        Clients.Answer approval = server.clients().rest("POST", instance + "/approval", "{\"approved\": true}", "");
         assertThat(approval.status()).as("%s", approval.body()).isBetween(200, 204);
-        await().atMost(TIMEOUT).untilAsserted(() -> get(clients, "/aether/v2.1.x/acme/traffic-class/platinum"));
+        await().atMost(TIMEOUT).untilAsserted(() -> server.get("/aether/v2.1.x/acme/traffic-class/platinum"));
     }
 
     /** Later releases may add members to an object. */
@@ -245,11 +237,5 @@ class StoredDataTest {
 
     private JsonNode expected(String name) throws IOException {
         return JSON.readTree(folder.resolve("expected/" + name + ".json").toFile());
-    }
-
-    private static JsonNode get(Clients clients, String path) {
-        Clients.Answer answer = clients.rest("GET", path, "", "");
-        assertThat(answer.status()).as("%s: %s", path, answer.body()).isEqualTo(200);
-        return answer.body();
     }
 }
