@@ -123,6 +123,10 @@ class StoredDataTest {
                     .untilAsserted(
                             () -> assertThat(server.get("/api/v1/transactions").toString())
                                     .contains("was not confirmed in time"));
+            await().untilAsserted(() -> assertThat(
+                            server.get("/api/v1/pending-commits").findValues("id"))
+                    .as("since 0.4.0 two commits wait")
+                    .isEmpty());
             assertWhole(server);
             assertRecordsOfFormat2(server);
         }
