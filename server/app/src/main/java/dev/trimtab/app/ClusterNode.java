@@ -79,8 +79,7 @@ final class ClusterNode {
                 config.audit(),
                 new AuditNodes(view, routing, client),
                 Clock.systemUTC());
-        var commands = new NodeCommands(
-                node, roles, routing, view, client, config.data().resolve("audit"));
+        var commands = new NodeCommands(node, roles, routing, view, client, auditCopier);
         try {
             this.gnmi = parts.keep(GnmiFront.start(config.ofGnmi(), cluster, tls, routing, memory));
             this.rest = parts.keep(RestFront.start(config.ofRest(), cluster, tls, routing, commands));

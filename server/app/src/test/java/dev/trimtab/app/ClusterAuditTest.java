@@ -9,10 +9,12 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.trimtab.api.cluster.NodeCommand;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The audit log and the numbers of a cluster that loses nodes. */
+@Tag("slow")
 class ClusterAuditTest {
     @TempDir
     private Path folder;
@@ -38,16 +40,14 @@ class ClusterAuditTest {
         }
     }
 
-    /** The old node ends when the new one has all of its events. */
+    /** The old node ends as soon as it is removed. */
     private static void replace(TestCluster cluster, int old, int next) {
         cluster.start(next);
         cluster.join(next, old);
         cluster.lead(next);
         cluster.send(next, new NodeCommand.Remove("n" + old));
-        await().atMost(TestCluster.PATIENCE)
-                .untilAsserted(
-                        () -> assertThat(changes(cluster, next).has("missing")).isFalse());
         cluster.stop(old);
+        assertThat(changes(cluster, next).has("missing")).isFalse();
     }
 
     @Test

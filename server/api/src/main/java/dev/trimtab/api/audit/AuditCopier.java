@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class AuditCopier {
     private static final Logger log = LoggerFactory.getLogger(AuditCopier.class);
     private static final Duration LEADER_EVERY = Duration.ofMillis(500);
     private static final Duration ALL_EVERY = Duration.ofSeconds(10);
+    private static final Duration LAST_EVENTS_TIMEOUT = Duration.ofSeconds(30);
 
     /** So much of a copy's end is fetched again, to see that the file goes on from there. It has the hash of the last line. */
     private static final int OVERLAP_BYTES = 80;
@@ -53,6 +55,11 @@ public final class AuditCopier {
                 Periodic.onEveryNode("audit-of-members", ALL_EVERY, this::copyFromAll));
     }
 
+    /** The folder of this node's audit log. */
+    public Path folder() {
+        return audit;
+    }
+
     AuditPeers peers() {
         return peers;
     }
@@ -67,6 +74,21 @@ public final class AuditCopier {
                 followed.put(peer, true);
             } else {
                 followed.remove(peer);
+            }
+        }
+    }
+
+    /**
+     * Copies the logs of a member that is about to be removed: nobody asks it afterwards. If it has just led, this waits for its last events.
+     * A member that does not answer is skipped.
+     */
+    public void copyBeforeRemoval(String member) {
+        long deadline = System.nanoTime() + LAST_EVENTS_TIMEOUT.toNanos();
+        for (Peer peer : peers.others()) {
+            while (peer.name().equals(member)
+                    && copyFrom(peer, false).filter(AuditOffer::leading).isPresent()
+                    && deadline - System.nanoTime() > 0) {
+                LockSupport.parkNanos(AuditLog.PAUSE.toNanos());
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.api.cluster;
 
+import dev.trimtab.api.audit.AuditCopier;
 import dev.trimtab.api.cluster.CommandAudit.Attempt;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.cluster.status.Role;
@@ -29,14 +30,22 @@ final class LeaderCommands {
     private final ClusterView view;
     private final NodeClient client;
     private final CommandAudit audit;
+    private final AuditCopier auditCopier;
     private final ReentrantLock changing = new ReentrantLock(true);
 
-    LeaderCommands(LocalNode node, NodeServices services, ClusterView view, NodeClient client, CommandAudit audit) {
+    LeaderCommands(
+            LocalNode node,
+            NodeServices services,
+            ClusterView view,
+            NodeClient client,
+            CommandAudit audit,
+            AuditCopier auditCopier) {
         this.node = node;
         this.services = services;
         this.view = view;
         this.client = client;
         this.audit = audit;
+        this.auditCopier = auditCopier;
     }
 
     NodeCommand.Done run(NodeCommand.ForLeader command, Caller caller) throws IOException {
@@ -127,6 +136,7 @@ final class LeaderCommands {
             return client.relay(
                     NodeAddress.parse(next.address()), new NodeCommand.Remove(removed.name()), attempt.caller());
         }
+        auditCopier.copyBeforeRemoval(removed.name());
         List<RaftMember.Peer> before = member.peers();
         member.changePeers(
                 before, before.stream().filter(other -> !other.equals(removed)).toList());

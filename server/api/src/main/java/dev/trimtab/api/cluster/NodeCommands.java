@@ -1,5 +1,6 @@
 package dev.trimtab.api.cluster;
 
+import dev.trimtab.api.audit.AuditCopier;
 import dev.trimtab.api.audit.AuditFilter;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Periodic;
@@ -48,16 +49,16 @@ public final class NodeCommands extends Handler.Abstract {
             Routing routing,
             ClusterView view,
             NodeClient client,
-            Path auditFolder) {
+            AuditCopier auditCopier) {
         this.node = node;
         this.routing = routing;
         this.view = view;
         this.client = client;
-        this.auditFolder = auditFolder;
+        this.auditFolder = auditCopier.folder();
         this.joining = new Joining(node, services, routing, view, client);
         this.audit = new CommandAudit(services);
         this.changes = new ClusterLog(node.settings().electionTimeout());
-        this.leader = new LeaderCommands(node, services, view, client, audit);
+        this.leader = new LeaderCommands(node, services, view, client, audit, auditCopier);
         this.maintenance = new Maintenance(node, services, view, joining, leader, client);
     }
 

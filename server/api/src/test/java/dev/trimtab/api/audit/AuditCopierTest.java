@@ -2,6 +2,7 @@ package dev.trimtab.api.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.audit.AuditEvent;
 import dev.trimtab.core.audit.AuditEvent.Action;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -146,6 +148,27 @@ class AuditCopierTest {
             b.takeOver();
 
             assertThat(found(b)).as("the node is back").containsExactly("copied", "not copied");
+            assertThat(b.page(OLGA, ALL).missing()).isEmpty();
+        }
+    }
+
+    @Test
+    void formerLeaderIsCopiedToTheEndOfItsTermBeforeItIsRemoved() throws IOException {
+        CompletableFuture<Void> copying;
+        try (AuditLog a = lead("a")) {
+            record(a, "early", commit());
+            AuditCopier copier = copier("b", SETTINGS, "away", "a");
+            copier.copyBeforeRemoval("away");
+            copying = CompletableFuture.runAsync(() -> copier.copyBeforeRemoval("a"));
+            await().until(() -> !NodeLog.copies(folder.resolve("b")).isEmpty());
+            record(a, "last", commit());
+        }
+        copying.join();
+
+        try (AuditLog b = lead("b")) {
+            b.takeOver();
+
+            assertThat(found(b)).containsExactly("early", "last");
             assertThat(b.page(OLGA, ALL).missing()).isEmpty();
         }
     }
