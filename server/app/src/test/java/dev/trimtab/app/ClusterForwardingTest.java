@@ -18,8 +18,13 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -156,6 +161,33 @@ class ClusterForwardingTest {
                 .filter(line -> line.contains(text))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void requestThatOutlastsItsLeaderIsAnswered() throws Exception {
+        try (var cluster = new TestCluster(folder).create(2, Map.of());
+                var socket = new Socket(
+                        InetAddress.getLoopbackAddress(), cluster.server(1).restPort())) {
+            socket.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
+            String body = "{\"name\": \"late\"}";
+            String head = String.join(
+                    "\r\n",
+                    "POST /api/v1/service-accounts HTTP/1.1",
+                    "Host: 127.0.0.1",
+                    "Authorization: " + RunningServer.basic("admin", cluster.password()),
+                    "Content-Length: " + body.length(),
+                    "Expect: 100-continue",
+                    "\r\n");
+            var answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            socket.getOutputStream().write(head.getBytes(StandardCharsets.UTF_8));
+            assertThat(answer.readLine()).as("its handler reads the body").contains("100");
+            assertThat(answer.readLine()).isEmpty();
+
+            cluster.lead(2);
+            socket.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+
+            assertThat(answer.readLine()).contains("503");
+        }
     }
 
     @Test

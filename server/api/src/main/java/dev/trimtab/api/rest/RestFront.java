@@ -53,7 +53,7 @@ public final class RestFront implements AutoCloseable {
     private final Server server;
     private final ServerConnector clients;
     private final ServerConnector nodes;
-    private volatile @Nullable Handler local;
+    private volatile @Nullable LocalLeader local;
 
     private RestFront(
             RestSettings settings, ClusterSettings cluster, ClusterTls tls, Routing routing, Handler commands) {
@@ -143,8 +143,8 @@ public final class RestFront implements AutoCloseable {
 
     /** Answers with the leader's services, until the result is closed. */
     public AutoCloseable serve(Platform platform, List<? extends RestExtension> extensions) {
-        RestServer leader = RestServer.startWithoutPort(settings, platform, extensions);
-        local = leader.handler();
+        var leader = new LocalLeader(RestServer.startWithoutPort(settings, platform, extensions));
+        local = leader;
         return () -> {
             local = null;
             leader.close();
@@ -163,7 +163,7 @@ public final class RestFront implements AutoCloseable {
         if (route instanceof Routing.Remote(NodeAddress leader)) {
             return proxy.forward(leader, request, response, callback);
         }
-        Handler services = route instanceof Routing.Local ? local : null;
+        LocalLeader services = route instanceof Routing.Local ? local : null;
         if (services == null || !services.handle(request, response, callback)) {
             JettyProblems.write(routing.noLeader(), request, response, callback);
         }
