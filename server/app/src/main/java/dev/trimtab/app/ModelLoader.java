@@ -6,7 +6,6 @@ import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.engine.validation.ServedModel;
-import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.ModelPlugin;
 import dev.trimtab.pluginhost.InProcessPlugins;
@@ -16,13 +15,19 @@ import dev.trimtab.pluginhost.PluginException;
 import io.grpc.Channel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Loads the models that are part of the program, side by side: the server's own, and those of its plugins. */
 final class ModelLoader implements AutoCloseable {
+    /** The program's models never change, so the servers of one JVM share them. */
+    private static final Map<ModelId, CompletableFuture<ServedModel>> LOADED = new ConcurrentHashMap<>();
+
     private final InProcessPlugins plugins;
 
     ModelLoader() {
@@ -36,11 +41,11 @@ final class ModelLoader implements AutoCloseable {
     /** @throws StartException naming the model, the file, the line and the reason, when one cannot be loaded */
     Models load() {
         try {
-            CompletableFuture<ServedModel> system =
-                    CompletableFuture.supplyAsync(() -> ServedModel.of(SystemModel.load()));
+            CompletableFuture<ServedModel> system = served(SystemModel.ID, SystemModel::load);
             List<CompletableFuture<ServedModel>> others = plugins.channels().stream()
                     .map(channel -> CompletableFuture.supplyAsync(
-                            () -> served(describe(channel).model())))
+                                    () -> describe(channel).model())
+                            .thenCompose(model -> served(model.id(), () -> LoadedModel.load(model))))
                     .toList();
             return new Models(
                     system.join(), others.stream().map(CompletableFuture::join).toList());
@@ -71,8 +76,8 @@ final class ModelLoader implements AutoCloseable {
         return PluginClient.DEFAULT.describe(channel);
     }
 
-    private static ServedModel served(ModelDescription description) {
-        return ServedModel.of(LoadedModel.load(description));
+    private static CompletableFuture<ServedModel> served(ModelId id, Supplier<LoadedModel> loader) {
+        return LOADED.computeIfAbsent(id, _ -> CompletableFuture.supplyAsync(() -> ServedModel.of(loader.get())));
     }
 
     @Override

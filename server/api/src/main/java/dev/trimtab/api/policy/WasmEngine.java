@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.base.Suppliers;
 import com.styra.opa.wasm.OpaPolicy;
 import dev.trimtab.core.authz.PolicyDecision;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,8 @@ final class WasmEngine implements PolicyEngine {
     private static final int ANSWERS_MAX = 1 << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Supplier<WasmEngine> BUNDLED = Suppliers.memoize(
+            () -> new WasmEngine(resource("authz.wasm"), new String(resource("data.json"), StandardCharsets.UTF_8)));
 
     private final byte[] module;
     private final String data;
@@ -44,9 +48,9 @@ final class WasmEngine implements PolicyEngine {
         this.instance = instantiate();
     }
 
-    /** The policy with the roles that every server has. */
+    /** The policy with the roles that every server has. An answer depends on the question alone, so the servers of one JVM share it. */
     static WasmEngine bundled() {
-        return new WasmEngine(resource("authz.wasm"), new String(resource("data.json"), StandardCharsets.UTF_8));
+        return BUNDLED.get();
     }
 
     private static byte[] resource(String name) {

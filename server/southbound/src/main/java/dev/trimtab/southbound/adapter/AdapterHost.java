@@ -52,15 +52,16 @@ public final class AdapterHost implements AutoCloseable {
     private static final String SHARED = "_shared";
     /** How long a connection with new settings waits for the one before it to close. */
     private static final Duration HANDOVER = Duration.ofSeconds(5);
+    /** What adapters serve, by the model of their targets. */
+    private static final LoadingCache<LoadedModel, LoadedModel> ADAPTER_MODELS = CacheBuilder.newBuilder()
+            .weakKeys()
+            .softValues()
+            .build(CacheLoader.from(model -> AdapterModel.load(model.description())));
 
     private final Adapters adapters;
     private final AdapterConfig config;
     private final Services services;
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
-    private final LoadingCache<LoadedModel, LoadedModel> adapterModels = CacheBuilder.newBuilder()
-            .weakKeys()
-            .weakValues()
-            .build(CacheLoader.from(model -> AdapterModel.load(model.description())));
     private volatile boolean closed;
 
     /**
@@ -180,7 +181,7 @@ public final class AdapterHost implements AutoCloseable {
         private AdapterInstance start(Adapter adapter, Lease first) throws AdapterException {
             Embedded settings = first.settings;
             try {
-                LoadedModel model = adapterModels.getUnchecked(
+                LoadedModel model = ADAPTER_MODELS.getUnchecked(
                         services.models().require(settings.model()).model());
                 var context = new Context(
                         model,
