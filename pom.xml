@@ -89,7 +89,6 @@
     <bouncycastle.version>1.86</bouncycastle.version>
     <caffeine.version>3.2.3</caffeine.version>
     <ecs-logging.version>1.7.0</ecs-logging.version>
-    <errorprone.version>2.50.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>
     <failsafe.version>3.3.2</failsafe.version>
     <grpc.version>1.85.1</grpc.version>
@@ -110,7 +109,6 @@
     <nimbus.version>10.9.1</nimbus.version>
     <oidc-sdk.version>11.39</oidc-sdk.version>
     <pcollections.version>4.0.2</pcollections.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <opa-client.version>0.4.4</opa-client.version>
     <opa-wasm.version>1.0.4</opa-wasm.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -142,24 +140,10 @@
     <javac.strictness>-Werror</javac.strictness>
     <javac.lint>-Xlint:all,-processing,-serial,-classfile</javac.lint>
 
-    <!-- What Atomix's serializer (Kryo) reflects on; docs/adr/0003. One list: surefire and the runnable jar. -->
+    <!-- What Atomix's serializer (Kryo) reflects on; docs/adr/0003. A test of server/store holds distribution/server.options equal. -->
     <atomix.opens>java.base/java.util java.base/java.util.concurrent.atomic</atomix.opens>
-    <!-- The same as options; a test of server/store holds the two equal. -->
-    <atomix.addOpens>--add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent.atomic=ALL-UNNAMED</atomix.addOpens>
-    <!-- How the JVM compiles in tests. Most are too short for its optimising compiler. -->
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
-    <!-- For modules whose tests compute long. With the usual inlining, compiling takes as long as the tests. -->
-    <test.compiler.optimising>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600</test.compiler.optimising>
-    <!-- Tests that need a program that takes minutes to install, that only repeat another test more often, or that restart many servers. -->
-    <test.excludedGroups>thorough</test.excludedGroups>
-    <test.forks>2</test.forks>
-    <test.groups/>
-    <!-- A test that hangs fails with a thread dump. -->
-    <test.timeout>25 m</test.timeout>
+    <!-- For ./mvnw test. ./trimtab test starts the JVMs itself; see test/runner/modules.sh. -->
     <surefire.extraArgs/>
-    <!-- See dev.trimtab.testing.Scale. -->
-    <trimtab.scale>0</trimtab.scale>
-    <trimtab.corpora>${maven.multiModuleProjectDirectory}/../shared/corpora</trimtab.corpora>
   </properties>
 
   <dependencyManagement>
@@ -888,23 +872,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <forkCount>${test.forks}</forkCount>
-            <argLine>-Xmx2g -XX:+UseParallelGC -XX:MetaspaceSize=256m ${test.compiler} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${atomix.addOpens} ${surefire.extraArgs}</argLine>
-            <groups>${test.groups}</groups>
-            <excludedGroups>${test.excludedGroups}</excludedGroups>
-            <trimStackTrace>true</trimStackTrace>
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <!-- Reports carry display names: docs/conformance.md is made from the row ids in them. -->
-            <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
-              <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
-            </statelessTestsetReporter>
-            <systemPropertyVariables>
-              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
-              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
-              <trimtab.corpora>${trimtab.corpora}</trimtab.corpora>
-              <trimtab.scale>${trimtab.scale}</trimtab.scale>
-              <trimtab.home>${maven.multiModuleProjectDirectory}</trimtab.home>
-            </systemPropertyVariables>
+            <argLine>"@${maven.multiModuleProjectDirectory}/distribution/server.options" "@${maven.multiModuleProjectDirectory}/test/runner/jvm.options" "-Dtrimtab.home=${maven.multiModuleProjectDirectory}" "-Dtrimtab.corpora=${maven.multiModuleProjectDirectory}/../shared/corpora" ${surefire.extraArgs}</argLine>
+            <excludedGroups>thorough</excludedGroups>
           </configuration>
         </plugin>
         <plugin>
@@ -916,63 +885,36 @@
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+              </includes>
+              <palantirJavaFormat>
+                <version>${palantir.version}</version>
+              </palantirJavaFormat>
+              <removeUnusedImports/>
+              <formatAnnotations/>
+            </java>
+          </configuration>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
+        <!-- The tests and Error Prone run without Maven; see test/runner. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
+        <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>rules</id>
+            <id>class-path-of-the-tests</id>
+            <phase>package</phase>
             <goals>
-              <goal>enforce</goal>
+              <goal>build-classpath</goal>
             </goals>
             <configuration>
-              <rules>
-                <requireJavaVersion>
-                  <version>[25,)</version>
-                </requireJavaVersion>
-                <requireMavenVersion>
-                  <version>[3.9,)</version>
-                </requireMavenVersion>
-                <dependencyConvergence/>
-                <bannedDependencies>
-                  <excludes>
-                    <exclude>log4j:log4j</exclude>
-                    <exclude>org.slf4j:slf4j-simple</exclude>
-                    <exclude>junit:junit:*:*:compile</exclude>
-                    <exclude>io.netty:*:(,4.1.136.Final]</exclude>
-                    <exclude>com.google.guava:guava:(,32]</exclude>
-                  </excludes>
-                </bannedDependencies>
-              </rules>
+              <outputFile>${project.build.directory}/test-class-path</outputFile>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <configuration>
-          <java>
-            <includes>
-              <include>src/*/java/**/*.java</include>
-            </includes>
-            <palantirJavaFormat>
-              <version>${palantir.version}</version>
-            </palantirJavaFormat>
-            <removeUnusedImports/>
-            <formatAnnotations/>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>process-sources</phase>
           </execution>
         </executions>
       </plugin>
@@ -981,45 +923,75 @@
 
   <profiles>
     <profile>
-      <id>thorough</id>
-      <properties>
-        <test.excludedGroups/>
-        <test.timeout>1 d</test.timeout>
-        <trimtab.scale>1</trimtab.scale>
-      </properties>
+      <id>has-tests</id>
+      <activation>
+        <file>
+          <exists>src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
-      <!-- Error Prone and NullAway take three quarters of a build; ./trimtab test compiles everything with them. -->
-      <id>gates</id>
+      <!-- The format of the sources, and the rules for dependencies; ./trimtab test format runs it. -->
+      <id>format</id>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-                </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${errorprone.version}</version>
-                  </path>
-                  <path>
-                    <groupId>com.uber.nullaway</groupId>
-                    <artifactId>nullaway</artifactId>
-                    <version>${nullaway.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>rules</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[25,)</version>
+                    </requireJavaVersion>
+                    <requireMavenVersion>
+                      <version>[3.9,)</version>
+                    </requireMavenVersion>
+                    <dependencyConvergence/>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>log4j:log4j</exclude>
+                        <exclude>org.slf4j:slf4j-simple</exclude>
+                        <exclude>junit:junit:*:*:compile</exclude>
+                        <exclude>io.netty:*:(,4.1.136.Final]</exclude>
+                        <exclude>com.google.guava:guava:(,32]</exclude>
+                      </excludes>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <phase>validate</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
     </profile>
   </profiles>

@@ -12,11 +12,6 @@
   <artifactId>trimtab-api-gen</artifactId>
   <name>Trimtab: API generation</name>
 
-  <properties>
-    <!-- Tests read it, so they run again when it changes. -->
-    <maven.build.cache.input.1>../docs/openapi</maven.build.cache.input.1>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>

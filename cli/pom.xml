@@ -12,11 +12,6 @@
   <artifactId>trimtab-cli</artifactId>
   <name>Trimtab: command line</name>
 
-  <properties>
-    <!-- The cache would write the generated sources anew, and all that depends on them would be compiled again. -->
-    <maven.build.cache.enabled>false</maven.build.cache.enabled>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>

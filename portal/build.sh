@@ -61,10 +61,10 @@ libraries() {
     cp package-lock.json node_modules/.installed-for
 }
 
-if [ "${1:-}" = --libraries ]; then # for the tests, which need them even if nothing is to be built
-    without() { say "$1" >&2; exit 1; }
-    find_node
-    libraries
+if [ "${1:-}" = --libraries ]; then # for the tests, which need them even if nothing is to be built; prints the folder of Node
+    without() { say "$1"; exit 1; }
+    { find_node; libraries; } >&2
+    dirname "$(command -v node)"
     exit 0
 fi
 now=$(inputs)

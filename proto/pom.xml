@@ -15,8 +15,6 @@
   <properties>
     <!-- The newest whose program Maven Central serves here; the stubs of an older generator run on a newer grpc-java. -->
     <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
-    <!-- The cache would write the generated sources anew, and all that depends on them would be compiled again. -->
-    <maven.build.cache.enabled>false</maven.build.cache.enabled>
   </properties>
 
   <dependencies>

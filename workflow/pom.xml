@@ -12,11 +12,6 @@
   <artifactId>trimtab-workflow</artifactId>
   <name>Trimtab: workflows</name>
 
-  <properties>
-    <!-- Tests read it, so they run again when it changes. -->
-    <maven.build.cache.input.1>library</maven.build.cache.input.1>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -46,11 +41,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

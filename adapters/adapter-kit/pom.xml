@@ -12,12 +12,6 @@
   <artifactId>trimtab-adapter-kit</artifactId>
   <name>Trimtab: adapter kit</name>
 
-  <properties>
-    <!-- Tests read it, so they run again when it changes. -->
-    <maven.build.cache.input.1>../../docs/how-to/add-an-adapter.md</maven.build.cache.input.1>
-    <maven.build.cache.input.2>../../examples/adapter/src</maven.build.cache.input.2>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -55,11 +49,6 @@
       <groupId>org.opendaylight.mdsal.binding.model.ietf</groupId>
       <artifactId>rfc6991-ietf-yang-types</artifactId>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

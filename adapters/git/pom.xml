@@ -40,10 +40,5 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

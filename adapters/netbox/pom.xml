@@ -27,10 +27,5 @@
       <artifactId>trimtab-provisioning</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -31,10 +31,5 @@
       <artifactId>trimtab-fabric</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -39,11 +39,6 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-simulator-kubernetes</artifactId>
       <scope>test</scope>
     </dependency>

@@ -2,7 +2,7 @@
 # Runs the unit tests, *.spec.ts beside what they test.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-./build.sh --libraries
+PATH=$(./build.sh --libraries):$PATH
 rm -rf target/unit
 find src -name '*.spec.ts' -print0 |
     xargs -0 node_modules/.bin/esbuild --bundle --platform=node --format=esm --outdir=target/unit --out-extension:.js=.mjs --log-level=warning

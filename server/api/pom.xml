@@ -152,11 +152,6 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-store</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

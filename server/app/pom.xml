@@ -12,13 +12,6 @@
   <artifactId>trimtab-app</artifactId>
   <name>Trimtab: server</name>
 
-  <properties>
-    <!-- Many of its tests wait for elections and other processes. -->
-    <test.forks>3</test.forks>
-    <!-- Tests read it, so they run again when it changes. -->
-    <maven.build.cache.input.1>../../docs/rest.md</maven.build.cache.input.1>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -143,11 +136,6 @@
       <artifactId>trimtab-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -12,12 +12,6 @@
   <artifactId>trimtab-engine</artifactId>
   <name>Trimtab: model engine</name>
 
-  <properties>
-    <test.compiler>${test.compiler.optimising}</test.compiler>
-    <!-- A second JVM would compile the same code again. -->
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -95,11 +89,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

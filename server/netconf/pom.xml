@@ -26,10 +26,5 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -12,11 +12,6 @@
   <artifactId>trimtab-store</artifactId>
   <name>Trimtab: store</name>
 
-  <properties>
-    <!-- Many of its tests wait for elections and other processes. -->
-    <test.forks>3</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -59,11 +54,6 @@
       <artifactId>trimtab-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -21,11 +21,6 @@
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-fixtures</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -13,10 +13,6 @@
   <name>Trimtab: compatibility tests</name>
   <description>The data and the interfaces of earlier releases, against today's code</description>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -31,11 +27,6 @@
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-fixtures</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -12,14 +12,6 @@
   <artifactId>trimtab-conformance-test</artifactId>
   <name>Trimtab: conformance tests</name>
 
-  <properties>
-    <!-- Tests read it, so they run again when it changes. -->
-    <maven.build.cache.input.1>../../README.md</maven.build.cache.input.1>
-    <maven.build.cache.input.tutorials>../../docs/tutorials</maven.build.cache.input.tutorials>
-    <!-- The longest test, ClusterFaultsTest, begins early, and the others run beside it. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -35,11 +27,6 @@
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-cli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

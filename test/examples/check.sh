@@ -12,7 +12,7 @@ maven() {
 }
 
 cd "$home"
-maven -pl adapters/adapter-kit -am -DskipTests -Dspotless.check.skip=true -Denforcer.skip=true \
+maven -pl adapters/adapter-kit -am -DskipTests \
     -Dmaven.compiler.useIncrementalCompilation=false install
 
 cp -R examples/adapter/pom.xml examples/adapter/src "$work"

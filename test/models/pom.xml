@@ -12,12 +12,6 @@
   <artifactId>trimtab-models-test</artifactId>
   <name>Trimtab: tests of the model engine over generated models and data</name>
 
-  <properties>
-    <test.compiler>${test.compiler.optimising}</test.compiler>
-    <!-- They run beside the tests of the server, and use the time in which those wait. -->
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -52,11 +46,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-test-support</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

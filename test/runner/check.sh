@@ -1,31 +1,64 @@
 #!/usr/bin/env bash
-# Tests test/run on a copy in which Maven and every check are stubs.
+# Tests `./trimtab test` and .ci/run on a copy with one small module, in which Maven and every check are stubs. Needs a build.
 set -euo pipefail
 home=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
-mkdir test
-cp -R "$home/test/run" "$home/test/runner" test
+unset THOROUGH
+(cd "$home" && cp -R --parents trimtab .ci test/runner distribution/{*.sh,server.options} "$work")
 
 # stub PATH [COMMANDS]: a program that notes its call.
 stub() {
     mkdir -p "$(dirname "$1")"
-    printf '#!/usr/bin/env bash\necho "%s $*" >>calls\n%s\n' "$1" "${2:-}" >"$1"
+    printf '#!/usr/bin/env bash\necho "%s $*" >>%q\n%s\n' "$1" "$work/calls" "${2:-}" >"$1"
     chmod +x "$1"
 }
 
-for program in portal/test/{unit,browser}.sh test/{lint/run,tools/{install.sh,conformance,references,yang-lint},install/artifacts.sh} \
-    test/{runner,install,examples,compatibility}/check.sh; do
+for program in portal/test/unit.sh test/{lint/{run,java},tools/{install.sh,conformance,references,yang-lint},install/artifacts.sh} \
+    test/{runner,install,examples,compatibility}/check.sh distribution/manual/build.sh; do
     stub "$program"
 done
-stub trimtab 'touch target/built'
-# shellcheck disable=SC2016 # the stub expands them
-stub mvnw '[[ $* != *-DskipTests* ]] || exit "${GATES:-0}"
-until [ "$0.now" -nt target/test-logs/begun ]; do touch "$0.now"; done
-mkdir -p module/target/surefire-reports
-echo "<testsuite tests=\"100\" errors=\"0\" skipped=\"0\" failures=\"${FAILURES:-0}\">" >module/target/surefire-reports/TEST-a.xml
-[ -z "${FAILURES:-}" ] && echo "[INFO] BUILD SUCCESS" || echo "[INFO] BUILD FAILURE"'
+# shellcheck disable=SC2016 # the stubs expand them
+{
+    stub portal/test/browser.sh '[ -z "${BROKEN_PAGE:-}" ] || { echo "no such button"; exit 1; }'
+    stub mvnw '[[ $* != *-Pformat* ]] || exit "${FORMAT:-0}"'
+    stub bin/git 'echo "${COMMIT:-0}"'
+    echo 'launch() { echo "trimtab $*" >>"$home/calls"; }; has_cache() { true; }' >>distribution/caches.sh
+}
+
+mkdir -p server/app/{src/test/java,target}
+echo '<module>server/app</module>' >pom.xml
+cp "$home/documents/target/test-class-path" server/app/target
+cat >server/app/src/test/java/SampleTest.java <<'JAVA'
+import dev.trimtab.testing.Needs;
+import org.junit.jupiter.api.*;
+
+class SampleTest {
+    @Test void usual() { System.out.println("noise"); Assertions.assertNull(System.getenv("WRONG")); }
+    @Test @Tag("slow") void slow() { if (System.getenv("EXIT") != null) System.exit(0); }
+    @Test @Tag("integration") void integration() {}
+    @Test @Needs("gnmic") void needsAProgram() {}
+    @Test @Tag("thorough") void large() { Assertions.assertEquals("1", System.getProperty("trimtab.scale")); }
+}
+JAVA
+cat >Apart.java <<'JAVA'
+package dev.trimtab.fixtures.chart;
+
+import java.nio.file.*;
+import org.junit.jupiter.api.*;
+
+@Tag("integration") abstract class Apart {
+    @Test void runs() throws Exception { Files.writeString(Path.of("../../calls"), "JUnit " + Path.of("").toAbsolutePath() + getClass() + "\n", StandardOpenOption.APPEND); }
+}
+class ClusterFaultsTest extends Apart {}
+class TutorialsTest extends Apart {}
+JAVA
+compile() { "$JAVA_HOME/bin/javac" -cp "$(<server/app/target/test-class-path)" -d "$1/target/test-classes" "$2"; }
+compile server/app server/app/src/test/java/SampleTest.java
+compile test/conformance Apart.java
+cp server/app/target/test-class-path test/conformance/target
+cp -R test/conformance test/fixtures
 
 fail() {
     cat output calls
@@ -37,33 +70,90 @@ fail() {
 expect() {
     local status=0
     : >calls
-    env CI=true JAVA_HOME="$work" "${@:3}" >output 2>&1 || status=$?
+    env CI=true "PATH=$work/bin:$PATH" "${@:3}" >output 2>&1 || status=$?
     [[ $status -eq $1 && $(tail -n 1 output) =~ $2 ]] || fail "${*:3} ended with $status"
 }
 
-called() { grep -qe "$1" calls || fail "nothing has called $1"; }
+printed() { grep -qe "$1" output || fail "'$1' is not printed"; }
 
-checks() { grep -v '^mvnw\|install.sh' calls | sort -u; }
+# called COUNT PATTERN
+called() { [ "$(grep -ce "$2" calls)" -eq "$1" ] || fail "'$2' is not called $1 times"; }
 
-expect 0 '^1[0-9]{2} passed, 0 failed, 0 skipped$' test/run
-called '^test/tools/install.sh .*gnmic'
-usual=$(checks)
+checks() { grep -v '^mvnw.*package$\|^bin/git\|tools/conformance' calls | sort; }
 
-expect 1 ' 5 failed' FAILURES=3 test/run # three tests, and both runs of Maven
-called '^mvnw .*--fail-never'
-[ "$(checks)" = "$usual" ] || fail 'a failed test keeps checks from running'
+# The README's command builds once, and installs nothing.
+expect 0 '^4 passed, 0 failed, 0 skipped$' ./trimtab test
+called 1 '^mvnw'
+called 0 'lint\|install.sh'
+called 1 '^trimtab demo --check'
+printed '^ok  *server/app .* 2 passed$'
+printed ' s  SampleTest$'
+! grep -q noise output || fail 'the output of a test is printed'
+expect 0 '^2 passed' ./trimtab test --quick
+called 0 '^mvnw\|demo'
 
-expect 1 '^1[0-9]{2} passed, 1 failed' GATES=1 test/run
-expect 0 '^104 passed' test/run --quick
+# Failures say how to repeat them.
+expect 1 '^3 passed, 1 failed' WRONG=1 ./trimtab test -Dseed=7
+printed 'expected: <null> but was: <1>'
+printed 'repeat it with: ./trimtab test -Dseed=7 SampleTest#usual$'
+expect 1 '^0 passed, 1 failed' WRONG=1 ./trimtab test -Dseed=7 SampleTest#usual
+expect 1 ' 1 failed' EXIT=1 ./trimtab test --quick -Xmx1k
+printed 'its JVM ended before its tests'
+expect 1 ' 1 failed' EXIT=1 ./trimtab test SampleTest#slow -Dany
+expect 1 '^0 passed, 1 failed' BROKEN_PAGE=1 ./trimtab test browser
+printed 'no such button'
+printed 'repeat it with: ./trimtab test browser$'
 
-expect 0 '^104 passed' test/run --thorough cluster-3
-called '-Pthorough -Dtest=ClusterFaultsTest .*seed=3'
-expect 0 ' 0 failed' test/run --thorough
-called 'check.sh --clone'
-called 'seed=10'
-[ "$(checks | grep -ve --clone)" = "$usual" ] || fail 'the parts leave out a usual check'
+# A module is built without the others. A missing program is a failure only in CI.
+touch -d '1 minute ago' target/built
+expect 0 '^3 passed, 0 failed, 1 skipped$' CI= ./trimtab test app
+called 1 '^mvnw .*-pl server/app -am'
+printed 'gnmic is not installed: test/tools/install.sh gnmic'
+expect 1 '^3 passed, 1 failed' ./trimtab test server/app/
+mkdir -p .tools/stamps
+touch .tools/stamps/gnmic-1
 
-expect 2 "no part 'nothing'" test/run --thorough nothing
-expect 2 'only --thorough' test/run --quick engine
-expect 0 cluster-10 test/run --help
+# CI builds once, runs nothing twice, and in all its turns together leaves nothing out.
+expect 0 ' 0 failed, 0 skipped$' ./trimtab test --all
+called 1 '^test/tools/install.sh .*gnmic'
+all=$(checks)
+: >turns
+for commit in 0 1 2; do
+    rm -rf target
+    expect 0 ' 0 failed, 0 skipped$' COMMIT=$commit .ci/run
+    called 1 '^mvnw.*package$'
+    called 1 '^JUnit .*/conformance.*ClusterFaultsTest'
+    [ -z "$(checks | uniq -d)" ] || fail 'a check runs twice'
+    checks >>turns
+done
+[ "$(sort -u turns)" = "$all" ] || fail 'the turns leave out a check'
+
+# Neither a linter nor a test keeps the others from running.
+rm -rf target
+expect 1 ' 2 failed' FORMAT=1 WRONG=1 ./trimtab test --all
+[ "$(checks)" = "$all" ] || fail 'a failure keeps checks from running'
+expect 1 ' 0 failed' WRONG=1 .ci/run
+
+expect 0 '^7 passed' ./trimtab test --thorough server
+called 1 '^test/tools/install.sh .*keycloak'
+expect 0 ' 0 failed' ./trimtab test --thorough portal install clone
+[ -z "$(comm -23 <(grep -v 'install.sh\|^JUnit' <<<"$all") <(checks))" ] || fail 'the parts leave out a check'
+expect 1 ' 1 failed' ./trimtab test --thorough engine
+printed 'there is no such test'
+
+expect 1 '^0 passed, 1 failed' ./trimtab test SampleTest#nothing
+expect 2 "'NothingTest' is no module" ./trimtab test NothingTest
+expect 2 "'nothing' is no module" ./trimtab test --thorough nothing
+expect 2 'takes no names' ./trimtab test --quick engine
+expect 2 'exclude each other' ./trimtab test --quick --all
+expect 2 'takes the hash' ./trimtab test --all --turn soon
+expect 0 cluster-10 ./trimtab test --help
+
+# The real linter finds what it is there for.
+mkdir -p bad/{src/main/java,target}
+cp server/app/target/test-class-path bad/target
+echo '@org.jspecify.annotations.NullMarked class Bad { String name() { "a".trim(); return null; } }' >bad/src/main/java/Bad.java
+expect 1 '^1 warning$' "$home/test/lint/java" main "$work/bad"
+printed '\[NullAway\]'
+printed '\[ReturnValueIgnored\]'
 echo 'the test command works'

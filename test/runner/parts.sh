@@ -1,44 +1,71 @@
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2154
 # The parts of `./trimtab test --thorough`. Each has to end within 30 minutes on two processors, with the build: split one that grows.
 
 parts=()
-declare -A part_about part_programs part_tests
+declare -A part_about part_programs
 
-# part NAME DESCRIPTION [PROGRAMS [TESTS]]: PROGRAMS are installed beside the usual ones, and TESTS are patterns of Surefire.
-part() {
+# define_part NAME DESCRIPTION [PROGRAM]: the program is installed beside the usual ones.
+define_part() {
     parts+=("$1")
     part_about[$1]=$2
     part_programs[$1]=${3:-}
-    part_tests[$1]=${4:-}
 }
 
-# The patterns $@, each with commas, as exclusions.
-except() {
-    local IFS=,
-    local all="$*"
-    printf '!%s' "${all//,/,!}"
-}
-
-below() { printf 'dev/trimtab/%s/**/*Test' "$1"; }
-
-netbox_tests=$(below adapter/netbox),$(below fixtures/netbox)
-fault_tests=FaultsTest,InSyncTest,KilledServerTest,RestartsTest
-# The part "server" takes every test outside these packages, so that a new package is never left out.
-other_packages=$(for package in engine models adapter fixtures conformance compatibility bench; do below $package; echo; done | paste -sd ,)
-
-part engine 'the model engine' '' "$(below engine)"
-part models 'generated and public models' '' "$(below models)"
-part server 'the server and the command line, with Keycloak' keycloak "**/*Test,$(except "$other_packages")"
-part adapters 'the adapters, without a server' '' "$(below adapter),$(except "$netbox_tests")"
-part netbox 'the NetBox adapter, with a real NetBox' netbox "$netbox_tests"
-part product 'the server with its backends, Git, Prometheus and the Helm chart' prom-label-proxy "$(below fixtures),$(except "$netbox_tests")"
-part clients "other people's clients, and the device lemming" lemming "$(below conformance),$(except $fault_tests ClusterFaultsTest)"
-part faults 'kills, restarts and network faults of one server' '' $fault_tests
-part compatibility 'data and interfaces of earlier releases' '' "$(below compatibility)"
-part bench 'the workloads of the bench' '' "$(below bench)"
-part portal 'the portal in a browser, with Keycloak, and the linters' keycloak
-part install 'the manual, the demos, the packages and the example adapter'
-part clone 'the installation from a fresh clone'
+define_part engine 'the model engine'
+define_part models 'generated and public models'
+define_part server 'the server and the command line, with Keycloak' keycloak
+define_part adapters 'the adapters, without a server'
+define_part netbox 'the NetBox adapter, with a real NetBox' netbox
+define_part product 'the server with its backends, Git, Prometheus and the Helm chart' prom-label-proxy
+define_part clients "other people's clients, and the device lemming" lemming
+define_part faults 'kills, restarts and network faults of one server'
+define_part compatibility 'data and interfaces of earlier releases'
+define_part bench 'the workloads of the bench'
+define_part portal 'the portal in a browser, with Keycloak, and the linters' keycloak
+define_part install 'the manual, the demos, the packages and the example adapter'
+define_part clone 'the installation from a fresh clone'
 for seed in {1..10}; do
-    part "cluster-$seed" "20 rounds of faults in a cluster, with the seed $seed" '' ClusterFaultsTest
+    define_part "cluster-$seed" "20 rounds of faults in a cluster, with the seed $seed"
 done
+
+fault_tests=(FaultsTest InSyncTest KilledServerTest RestartsTest)
+
+# The part that has the tests of the module $1. A new module is never left out.
+part_of() {
+    case $1 in
+        server/engine | test/models | test/compatibility | test/bench | adapters/netbox) echo "${1#*/}" ;;
+        adapters/*) echo adapters ;;
+        test/fixtures) echo product ;;
+        test/conformance) echo clients ;;
+        *) echo server ;;
+    esac
+}
+
+# test_with_seed SEED NAME MODULE TAGS [PATTERN...]
+test_with_seed() {
+    local java_options=("${java_options[@]}" "-Dtrimtab.faults.seed=$1") repeat="$repeat -Dtrimtab.faults.seed=$1"
+    test_module "${@:2}"
+}
+
+run_part() {
+    local part=$1 module patterns=()
+    case $part in
+        netbox) enqueue test_module 'netbox: test/fixtures' test/fixtures "$any_tests" 'dev.trimtab.fixtures.netbox.*' ;;
+        product) patterns=('!dev.trimtab.fixtures.netbox.*') ;;
+        clients) patterns=("${fault_tests[@]/#/!}" '!ClusterFaultsTest') ;;
+        faults) enqueue test_module faults test/conformance "$any_tests" "${fault_tests[@]}" ;;
+        cluster-*) enqueue test_with_seed "${part#cluster-}" "$part" test/conformance "$any_tests" ClusterFaultsTest ;;
+        portal) enqueue_checks browser portal "${lint_checks[@]}" ;;
+        install) enqueue check_packages; enqueue_checks demo "${product_checks[@]}" ;;
+        clone) enqueue_checks clone ;;
+    esac
+    for module in $(modules); do
+        [ "$(part_of "$module")" != "$part" ] || enqueue test_module "$part: $module" "$module" "$any_tests" "${patterns[@]}"
+    done
+    run_queue
+    case $part in
+        install) run_check example-adapter ;;
+        portal | clone) ;;
+        *) require_tests "$part" ;;
+    esac
+}

@@ -1,66 +1,61 @@
 # shellcheck shell=bash disable=SC2154
-# Runs checks and counts their results. Checks run side by side, so the counts are kept in a file. Needs the variable logs.
+# Runs checks and reports their results. Checks run side by side, so the results are files in the folder $logs, in the format of
+# dev.trimtab.testing.run.Results.
 
 started=$SECONDS
 
-# count PASSED FAILED SKIPPED
-count() { echo "$1 $2 $3" >>"$logs/counts"; }
+# The path of the log and the results of $1, without an extension.
+files_of() { printf '%s/%s' "$logs" "${1//[^A-Za-z0-9]/-}"; }
 
-# Runs the check $2... with the name $1, and prints its output in one piece when it has ended.
+# report OUTCOME NAME SECONDS [DETAILS]
+report() { printf '%-7s %-40s %4d s  %s\n' "$1" "$2" "$3" "${4:-}"; }
+
+# Prints the end of the log $2 of $1, which has failed, and the arguments $3 that repeat it.
+report_failure() {
+    printf '\nFAILED %s\n%s\n  the whole log: %s\n  repeat it with: %s %s\n\n' \
+        "$1" "$(tail -n 60 "$2" | cut -c 1-300 | sed 's/^/    /')" "$2" "$repeat" "$3"
+}
+
+# Runs the command $2... as the check with the name $1.
 check() {
-    local name=$1 log=$logs/${1//[^A-Za-z0-9]/-}.log begun=$SECONDS status
-    shift
-    "$@" </dev/null >"$log" 2>&1
-    status=$?
-    count $((status == 0)) $((status != 0)) 0
-    [ "$status" -eq 0 ] || echo "FAILED: $name" | tee -a "$logs/failures" >>"$log"
-    printf '\n== %s (%d s, ended after %d s)\n%s\n' "$name" $((SECONDS - begun)) $((SECONDS - started)) "$(<"$log")"
-    return "$status"
-}
-
-# The same for a check that needs program $1, which a developer's machine may lack and a CI's may not.
-check_with() {
-    local program=$1
-    shift
-    if [ -z "${CI:-}" ] && ! command -v "$program" >/dev/null; then
-        printf '\n== %s\nskipped: %s is not installed\n' "$1" "$program"
-        count 0 0 1
-        return
+    local name=$1 files begun=$SECONDS
+    files=$(files_of "$name")
+    if ("${@:2}") </dev/null >"$files.log" 2>&1; then
+        printf 'passed\t%s\n' "$name" >"$files.tsv"
+        report ok "$name" $((SECONDS - begun))
+    else
+        printf 'failed\t%s\n' "$name" >"$files.tsv"
+        report_failure "$name" "$files.log" "$name"
+        report FAILED "$name" $((SECONDS - begun))
+        return 1
     fi
-    check "$@"
 }
 
-# Runs the functions $1 and $2 at the same time. They form a pipeline because background jobs would ignore Ctrl-C.
-side_by_side() {
-    { "$1" >&3 3>&- | "$2" 3>&- </dev/null; } 3>&1
+# The same for a check that needs the program $1, which a developer's machine may lack and a CI's may not.
+check_with() {
+    if [ -n "${CI:-}" ] || command -v "$1" >/dev/null; then
+        check "${@:2}"
+    else
+        printf 'skipped\t%s\t%s is not installed\n' "$2" "${1##*/}" >"$(files_of "$2").tsv"
+        report skipped "$2" 0 "${1##*/} is not installed"
+    fi
 }
 
-# The test reports that pass the tests of find(1) in the arguments, each followed by a null character.
-reports() {
-    find . \( -name .git -o -name .tools -o -name node_modules \) -prune -o -path '*/target/surefire-reports/TEST-*.xml' "$@" -print0
+# Counts the results in the files $@, and fails if one is a failure.
+count() {
+    awk -F '\t' '{ n[$1]++ } END { printf "%d passed, %d failed, %d skipped\n", n["passed"], n["failed"], n["skipped"]; exit (n["failed"] > 0) }' "$@"
 }
 
-# Counts the tests in these reports.
-count_reports() {
-    reports "$@" | xargs -0 -r sed -n 's/^<testsuite .*/&/p' | awk '{
-            match($0, / tests="[0-9]+"/); t += substr($0, RSTART + 8, RLENGTH - 9)
-            match($0, / errors="[0-9]+"/); e += substr($0, RSTART + 9, RLENGTH - 10)
-            match($0, / failures="[0-9]+"/); f += substr($0, RSTART + 11, RLENGTH - 12)
-            match($0, / skipped="[0-9]+"/); s += substr($0, RSTART + 10, RLENGTH - 11)
-        } END { printf "%d %d %d\n", t - e - f - s, e + f, s }' >>"$logs/counts"
-}
-
-# Says in one line for each test class and reason what was skipped in these reports.
-name_skipped() {
-    reports "$@" | xargs -0 -r grep -HoE '(TestAbortedException: |<skipped message=")[^"]+' \
-        | sed -E 's/.*[.-]([^.:]+)\.xml:(TestAbortedException: |<skipped message=")(Assumption failed: )?/\1: /' \
-        | sort | uniq -c | sed -E 's/^ *([0-9]+) /skipped, \1 of /'
-}
+# Prints the lines of the standard input below the title $1, if there are any.
+section() { awk -v title="$1" 'NR == 1 { print "\n" title } { print "  " $0 }'; }
 
 # Prints the last lines, and fails if anything has.
 summarize() {
-    echo
-    [ ! -e "$logs/failures" ] || cat "$logs/failures"
-    printf '%d s\n' $((SECONDS - started))
-    awk '{ p += $1; f += $2; s += $3 } END { printf "%d passed, %d failed, %d skipped\n", p, f, s; exit (f > 0) }' "$logs/counts"
+    local results=("$logs"/*.tsv)
+    awk -F '\t' '$1 == "time" { printf "%4d s  %s\n", $3 / 1000, $2 }' "${results[@]}" | sort -rn | sed -n 1,10p | section 'The slowest classes:'
+    awk -F '\t' '$1 == "skipped" { sub(/#.*/, "", $2); sub(/^Assumption failed: /, "", $3); print $2 ": " $3 }' "${results[@]}" |
+        sort | uniq -c | sed -E 's/^ *([0-9]+) /\1 of /' | section 'Skipped:'
+    awk -F '\t' '$1 == "failed" { print $2 }' "${results[@]}" | sort -u | section 'Failed:'
+    printf '\n%d s; the logs are in %s\n' $((SECONDS - started)) "$logs"
+    count "${results[@]}"
 }

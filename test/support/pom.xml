@@ -11,7 +11,7 @@
 
   <artifactId>trimtab-test-support</artifactId>
   <name>Trimtab: test support</name>
-  <description>What the tests of several modules share; depends on no other module</description>
+  <description>What all tests share, and their runner; depends on no other module</description>
 
   <dependencies>
     <dependency>
@@ -22,6 +22,11 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>

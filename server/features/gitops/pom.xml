@@ -12,11 +12,6 @@
   <artifactId>trimtab-feature-gitops</artifactId>
   <name>Trimtab: GitOps</name>
 
-  <properties>
-    <!-- Tests read it, so they run again when it changes. -->
-    <maven.build.cache.input.1>../../../docs/latching.md</maven.build.cache.input.1>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>

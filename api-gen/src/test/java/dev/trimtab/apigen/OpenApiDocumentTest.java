@@ -9,6 +9,7 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.testing.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Holds the published document of aether 2.1 fixed; {@code -Dsurefire.extraArgs=-Dtrimtab.rewrite=true} writes it anew, and the difference is what is
+ * Holds the published document of aether 2.1 fixed; {@code -Dtrimtab.rewrite=true} writes it anew, and the difference is what is
  * reviewed.
  */
 final class OpenApiDocumentTest {
@@ -166,10 +167,9 @@ final class OpenApiDocumentTest {
     }
 
     @Test
+    @Needs("redocly")
     void publicLinterFindsNothing(@TempDir Path folder) throws Exception {
         Path redocly = HOME.resolve(".tools/bin/redocly");
-        org.junit.jupiter.api.Assumptions.assumeTrue(
-                Files.isExecutable(redocly), "redocly is not installed: test/tools/install.sh redocly");
         Path file = Files.write(folder.resolve("aether.json"), printed);
 
         Process lint = new ProcessBuilder(redocly.toString(), "lint", file.toString())

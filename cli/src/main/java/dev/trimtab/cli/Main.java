@@ -114,7 +114,7 @@ public final class Main implements Callable<Integer> {
     }
 
     /** Runs one command line and gives its exit code. */
-    static int run(Terminal terminal, String... words) {
+    public static int run(Terminal terminal, String... words) {
         for (int i = 0; i < words.length; i++) {
             if (words[i].indexOf(UNDECODABLE) >= 0) {
                 terminal.err()

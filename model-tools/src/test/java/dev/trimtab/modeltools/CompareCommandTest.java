@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The command as CI runs it. The golden files are what it says of Aether; {@code -Dsurefire.extraArgs=-Dgolden.write=true} writes them
+ * The command as CI runs it. The golden files are what it says of Aether; {@code -Dgolden.write=true} writes them
  * anew.
  */
 class CompareCommandTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The alarms of a cluster's own faults, and what a change of leader leaves of the list. */
-@Tag("thorough")
+@Tag("integration")
 class ClusterAlarmsTest {
     @TempDir
     private Path folder;

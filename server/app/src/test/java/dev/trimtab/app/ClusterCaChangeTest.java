@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The three rounds of docs/cluster.md. */
-@Tag("slow")
-@Tag("thorough")
+@Tag("integration")
 class ClusterCaChangeTest {
     @TempDir
     private Path folder;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The machine of a node dies without closing its sockets, and the node returns under its name at another address. */
-@Tag("thorough")
+@Tag("integration")
 class ClusterDeadMachineTest {
     private final String name = TestNames.of(Relay.ADDRESS);
 
@@ -90,7 +90,6 @@ class ClusterDeadMachineTest {
     }
 
     @Test
-    @Tag("thorough")
     void candidateReachesTheOnlyMemberThatCanElectIt() throws Exception {
         try (var log = new LogLines("dev.trimtab.api.cluster.ClusterLog");
                 var cluster = new TestCluster(folder);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Creating, changing, upgrading and recovering a cluster. */
-@Tag("slow")
+@Tag("integration")
 class ClusterMembershipTest {
     @TempDir
     private Path folder;
@@ -144,7 +144,6 @@ class ClusterMembershipTest {
     }
 
     @Test
-    @Tag("thorough")
     void fiveNodesGoOnWithoutTwo() throws Exception {
         try (var cluster = new TestCluster(folder).create(5, Map.of())) {
             assertThat(StatusText.of(cluster.status(5))).contains("2 nodes may fail.");
@@ -161,7 +160,6 @@ class ClusterMembershipTest {
     }
 
     @Test
-    @Tag("thorough")
     void longAbsentNodeCatchesUpFromASnapshotWithItsHistory() throws Exception {
         Map<String, String> often = Map.of("cluster-snapshot-kibibytes", "64");
         try (var cluster = new TestCluster(folder).create(3, often)) {
@@ -200,7 +198,6 @@ class ClusterMembershipTest {
     }
 
     @Test
-    @Tag("thorough")
     void versionIsRaisedOnlyWhenAllMembersKnowIt() throws Exception {
         int next = ClusterSettings.VERSION + 1;
         try (var cluster = new TestCluster(folder).create(3, Map.of())) {
@@ -238,7 +235,6 @@ class ClusterMembershipTest {
     }
 
     @Test
-    @Tag("thorough")
     void survivorOfALostMajorityIsRecoveredWithAllThatItHad() throws Exception {
         try (var cluster = new TestCluster(folder).create(3, Map.of())) {
             cluster.addTarget(1, "kept");
@@ -263,7 +259,6 @@ class ClusterMembershipTest {
     }
 
     @Test
-    @Tag("thorough")
     void clusterWhoseNodesAreAllLostIsRestoredFromABackup() throws Exception {
         try (var cluster = new TestCluster(folder).create(2, Map.of())) {
             cluster.addTarget(2, "saved");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the status, the metrics and the audit log say of nodes that need attention. */
-@Tag("thorough")
+@Tag("integration")
 class ClusterWarningsTest {
     @TempDir
     private Path folder;

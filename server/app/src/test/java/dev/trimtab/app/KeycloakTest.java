@@ -2,12 +2,12 @@ package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.RunningServer.Answer;
+import dev.trimtab.testing.Needs;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** People of an LDAP server sign in through a real Keycloak, with the realm of deploy/keycloak. Olga is an administrator, Paul is not. */
 @Tag("thorough")
+@Needs("keycloak")
 class KeycloakTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -52,10 +53,6 @@ class KeycloakTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        boolean isInstalled = Files.exists(ROOT.resolve(".tools/keycloak"));
-        assumeTrue(
-                isInstalled || System.getenv("CI") != null,
-                "Keycloak is not installed: test/tools/install.sh keycloak");
         here = "http://127.0.0.1:" + freePort();
         int port = freePort();
         provider = "http://127.0.0.1:" + port;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What all threads of a real server allocate for one call. One client makes each batch one Set, and the server runs without the compiler that removes
  * allocations. The budgets are a fifth above what is needed.
  */
+@Tag("integration")
 final class AllocationBudgetTest {
     private static final double SET_BYTES_MAX = 74_000;
     private static final double GET_BYTES_MAX = 44_000;

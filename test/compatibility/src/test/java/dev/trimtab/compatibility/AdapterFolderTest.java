@@ -24,11 +24,13 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The SD-Core adapter goes on from the folder of an earlier release: it knows its configuration, and which objects are its own. */
+@Tag("integration")
 class AdapterFolderTest {
     private static final String RECORDED_CORE = "127.0.0.1:19500";
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=]{40,}$");

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The served OpenAPI documents keep every operation, parameter, response, member and enumerated value of a release. */
+@Tag("integration")
 class OpenApiTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> DOCUMENTS = List.of("api/v1", "aether/v2.0.x", "aether/v2.1.x", "system/v1.0.x");
@@ -29,7 +30,6 @@ class OpenApiTest {
     private static final Set<String> NAMES = Set.of("operationId", "$ref", "enum", "type", "in");
 
     @TestFactory
-    @Tag("slow")
     Stream<DynamicTest> nothingIsRemoved(@TempDir Path folder) throws IOException {
         Map<String, JsonNode> served = servedDocuments(folder.resolve("server"));
         return Stream.of(Release.values())

@@ -20,12 +20,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What was written against the published classes of a release still compiles and links, as japicmp judges it. */
+@Tag("integration")
 class PublishedClassesTest {
     @TempDir
     private Path folder;
@@ -70,7 +72,7 @@ class PublishedClassesTest {
     }
 
     private static String classPath() {
-        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        return System.getProperty("java.class.path");
     }
 
     /** Maven gives a module as a jar, or as a folder when it does not package. */

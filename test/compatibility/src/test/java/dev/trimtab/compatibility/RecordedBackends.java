@@ -1,7 +1,5 @@
 package dev.trimtab.compatibility;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.fixtures.kubernetes.FleetStandIn;
@@ -18,7 +16,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The backends that {@code Backends.java} ran for a recording, at their recorded addresses. */
 final class RecordedBackends implements AutoCloseable {
@@ -31,9 +28,9 @@ final class RecordedBackends implements AutoCloseable {
     private final SimulatedClusters clusters = new SimulatedClusters(1);
     private final SimulatedSdCore core = SimulatedSdCore.start();
     private final List<Relay> relays = new ArrayList<>();
-    private final @Nullable Netconfd device;
+    private final Netconfd device;
 
-    /** Fleet has the recorded release, and the core is empty. The device runs only if netconfd is installed. */
+    /** Fleet has the recorded release, and the core is empty. */
     RecordedBackends(Release release, Path folder) throws IOException, InterruptedException {
         new ObjectMapper()
                 .readTree(folder.resolve("backends/helmops.json").toFile())
@@ -42,12 +39,8 @@ final class RecordedBackends implements AutoCloseable {
         clusters.fleet().reconcileAll();
         relay(release, FLEET_PORT, URI.create(clusters.server().url()).getPort());
         relay(release, CORE_PORT, core.port());
-        device = Files.isExecutable(HOME.resolve(".tools/bin/netconfd"))
-                ? startDevice(folder.resolve("backends"))
-                : null;
-        if (device != null) {
-            relay(release, DEVICE_PORT, device.port());
-        }
+        device = startDevice(folder.resolve("backends"));
+        relay(release, DEVICE_PORT, device.port());
     }
 
     private void relay(Release release, int recordedPort, int port) {
@@ -73,16 +66,8 @@ final class RecordedBackends implements AutoCloseable {
         return clusters.fleet().running(CLUSTER);
     }
 
-    /** Skips the test if netconfd is not installed, or fails it where all programs are required. */
     Netconfd device() {
-        if (device != null) {
-            return device;
-        }
-        String reason = "netconfd is not installed: test/tools/install.sh netconfd";
-        if ("true".equals(System.getenv("CI")) || Boolean.getBoolean("trimtab.tools.required")) {
-            throw new AssertionError(reason);
-        }
-        return abort(reason);
+        return device;
     }
 
     @Override
@@ -90,8 +75,6 @@ final class RecordedBackends implements AutoCloseable {
         relays.forEach(Relay::close);
         clusters.close();
         core.close();
-        if (device != null) {
-            device.close();
-        }
+        device.close();
     }
 }

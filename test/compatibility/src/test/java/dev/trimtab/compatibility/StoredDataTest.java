@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Data folders and backups that earlier releases wrote open whole. Each release was killed after its last change. */
-@Tag("slow")
+@Tag("integration")
 class StoredDataTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.netconf.Ncclient;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -18,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code record-features.sh} has left still works. The tests of one source share a server, and each changes its own part. */
-@Tag("slow")
 @ParameterizedClass(name = "{0}, {1}")
 @CsvSource({"VERSION_0_4_0, FOLDER", "VERSION_0_4_0, BACKUP", "VERSION_0_4_0, MEMBER"})
 @SuppressWarnings("NullAway.Init") // open() sets the static fields
+@Needs("netconfd")
 class StoredFeaturesTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SYSTEM = "/system/v1.0.x/system/system/";

@@ -2,26 +2,38 @@ package dev.trimtab.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.app.Server;
+import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.fixtures.AetherEnterprise;
 import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Timeouts;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
-/** A server process with one target, {@code acme}: a whole enterprise of the Aether 2.1 model, without a backend. */
+/** The whole server in this JVM. A test that kills its server takes {@link Program#startServer} instead. */
 final class AcmeServer implements AutoCloseable {
     private static final String TARGET = "/system/v1.0.x/system/system/targets/target/acme";
 
-    private final ServerProcess process;
+    private final Server server;
+    private final String password;
 
-    private AcmeServer(ServerProcess process) {
-        this.process = process;
+    private AcmeServer(Path folder) {
+        Map<String, String> settings =
+                new HashMap<>(Map.of("gnmi-port", "0", "rest-port", "0", "commit-timeout-ms", Timeouts.COMMIT_MILLIS));
+        List.of("data", "plugins", "credentials")
+                .forEach(name -> settings.put(name, folder.resolve(name).toString()));
+        List<String> said = new ArrayList<>();
+        server = Server.start(ServerConfig.parse(settings), said::add);
+        password = said.getFirst().replaceFirst("user admin has the password (\\S+) .*", "$1");
     }
 
-    /** @param folder for its data and its log */
+    /** A server with one target, {@code acme}: a whole enterprise of the Aether 2.1 model, without a backend. */
     static AcmeServer start(Path folder) {
-        var server = new AcmeServer(startEmpty(folder));
-        try (var clients = new Clients(server.process)) {
+        AcmeServer server = startEmpty(folder);
+        try (Clients clients = server.clients()) {
             String acme = "{\"model\":\"aether\",\"version\":\"2.1.0\"}";
             String enterprise = AetherEnterprise.patch("acme", AetherEnterprise.configuration())
                     .toString();
@@ -35,33 +47,41 @@ final class AcmeServer implements AutoCloseable {
     }
 
     /** A server without targets. */
-    static ServerProcess startEmpty(Path folder) {
-        Program jar = Program.jar("server/app/target/trimtab-server.jar");
-        return ServerProcess.start(jar.command(), folder, Map.of());
+    static AcmeServer startEmpty(Path folder) {
+        return new AcmeServer(folder);
     }
 
     private static void assertAccepted(Clients.Answer answer) {
         assertThat(answer.status()).as("%s", answer.body()).isBetween(200, 299);
     }
 
+    /** New clients of the administrator, to be closed. */
+    Clients clients() {
+        return new Clients(restPort(), gnmiPort(), password);
+    }
+
     String gnmiAddress() {
-        return "127.0.0.1:" + process.gnmiPort();
+        return "127.0.0.1:" + gnmiPort();
     }
 
     String restUrl() {
-        return "http://127.0.0.1:" + process.restPort();
+        return "http://127.0.0.1:" + restPort();
     }
 
     int gnmiPort() {
-        return process.gnmiPort();
+        return server.gnmiPort();
+    }
+
+    int restPort() {
+        return server.restPort();
     }
 
     String password() {
-        return process.password();
+        return password;
     }
 
     @Override
     public void close() {
-        process.close();
+        server.close();
     }
 }

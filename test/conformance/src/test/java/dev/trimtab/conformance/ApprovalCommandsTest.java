@@ -2,16 +2,12 @@ package dev.trimtab.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.server.ServerProcess;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two people at the command line. */
-@Tag("slow")
 class ApprovalCommandsTest {
     private static final String CLASS = "/traffic-class[traffic-class-id=gold]";
 
@@ -19,7 +15,7 @@ class ApprovalCommandsTest {
     private Path folder;
 
     private Program as(String user) {
-        return Program.jar("cli/target/trimtab-cli.jar")
+        return Program.trimtab()
                 .in(Map.of(
                         "TRIMTAB_SESSION",
                         folder.resolve(user + ".json").toString(),
@@ -35,7 +31,7 @@ class ApprovalCommandsTest {
         return outcome.out() + outcome.err();
     }
 
-    private void login(ServerProcess server, String user, String password) {
+    private void login(AcmeServer server, String user, String password) {
         String url = "http://127.0.0.1:" + server.restPort();
         assertThat(as(user).runWithInput(password + "\n", "login", "--server", url, "--user", user)
                         .exit())
@@ -50,7 +46,7 @@ class ApprovalCommandsTest {
     @Test
     void oneAsksTheOtherApprovesAndTheFirstCommits() {
         try (var server = AcmeServer.startEmpty(folder.resolve("server"));
-                var clients = new Clients(server)) {
+                var clients = server.clients()) {
             clients.rest("POST", "/api/v1/users", """
                     {"name": "approver", "password": "a long password", "groups": ["reader", "change-board"]}""", "");
             clients.set("system", "/system", """

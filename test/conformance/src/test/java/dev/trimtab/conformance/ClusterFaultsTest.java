@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dtrimtab.faults.rounds=N} and {@code -Dtrimtab.faults.seed=S} repeat a run, and {@code -Dtrimtab.faults.minutes=M} ends it earlier. After a failure the nodes' output stays in the folder that is printed.
  */
-@Tag("thorough")
+@Tag("integration")
 class ClusterFaultsTest {
     private static final int ROUNDS =
             Integer.getInteger("trimtab.faults.rounds", Scale.of(ClusterFaults.Fault.values().length, 20));

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/cluster.md in a shell, with one folder for each machine. */
-@Tag("slow")
-@Tag("thorough")
+@Tag("integration")
 class ClusterInstallTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final List<Integer> NODES = List.of(1, 2, 3);

@@ -9,6 +9,7 @@ import dev.trimtab.client.TlsFiles;
 import dev.trimtab.client.Trimtab;
 import dev.trimtab.fixtures.git.GitRemote;
 import dev.trimtab.fixtures.server.LocalCluster;
+import dev.trimtab.testing.Needs;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,12 +21,11 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What programs and repositories see when the leader of three real nodes is killed. */
-@Tag("thorough")
+@Needs(value = "pygnmi", onPath = "git")
 class ClusterUsersTest {
     private static final Duration SETTLED = FaultyCluster.SETTLED;
     private static final String QCI = "/traffic-class[traffic-class-id=gold]/qci";

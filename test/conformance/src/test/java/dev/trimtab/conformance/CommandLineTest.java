@@ -16,12 +16,10 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The project's own command line, as a process: what it prints for programs, and what it ends with. */
-@Tag("slow")
+/** The project's own command line: what it prints for programs, and what it ends with. */
 @DisplayName("trimtab, the command line")
 class CommandLineTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -473,7 +471,7 @@ class CommandLineTest {
         var environment = new HashMap<>(trimtab.environment());
         environment.put("VISUAL", "sed -i '" + script + "'");
         environment.put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + folder);
-        return trimtab.in(environment);
+        return Program.jar(Program.CLI).in(environment);
     }
 
     @Test
@@ -513,7 +511,7 @@ class CommandLineTest {
     }
 
     private static Program withSession(String file) {
-        return Program.jar("cli/target/trimtab-cli.jar")
+        return Program.trimtab()
                 .in(Map.of("TRIMTAB_SESSION", folder.resolve(file).toString()));
     }
 }

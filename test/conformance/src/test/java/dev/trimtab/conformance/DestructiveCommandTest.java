@@ -1,23 +1,20 @@
 package dev.trimtab.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.trimtab.fixtures.kubernetes.SimulatedClusters;
-import dev.trimtab.fixtures.server.ServerProcess;
-import java.nio.file.Files;
+import dev.trimtab.testing.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line before an effect that an undo cannot repair. util-linux's {@code script} gives it a terminal. */
-@Tag("slow")
 @DisplayName("trimtab, the command line, before an uninstall")
+@Needs(onPath = "script")
 class DestructiveCommandTest {
     private static final Path SCRIPT = Path.of("/usr/bin/script");
     private static final String UNINSTALL = "uninstalls the release hello/hello";
@@ -25,11 +22,9 @@ class DestructiveCommandTest {
 
     @Test
     void asksAPersonAndTellsAScript(@TempDir Path folder) {
-        assumeTrue(
-                Files.isExecutable(SCRIPT) && System.getProperty("os.name").equals("Linux"), "util-linux is missing");
         try (var clusters = new SimulatedClusters(3);
-                ServerProcess server = AcmeServer.startEmpty(folder.resolve("server"))) {
-            Program trimtab = Program.jar("cli/target/trimtab-cli.jar")
+                AcmeServer server = AcmeServer.startEmpty(folder.resolve("server"))) {
+            Program trimtab = Program.trimtab()
                     .in(Map.of("TRIMTAB_SESSION", folder.resolve("session.json").toString()));
             String url = "http://127.0.0.1:" + server.restPort();
             trimtab.runWithInput(server.password() + "\n", "login", "--user", "admin", "--server", url);

@@ -10,7 +10,6 @@ import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.device.SimulatedDevice;
 import dev.trimtab.fixtures.device.Vendor;
 import dev.trimtab.fixtures.device.VendorDevice;
-import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangSource;
@@ -26,7 +25,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +32,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each profile against a simulator with the habits of its devices. */
-@Tag("slow")
 class DeviceProfilesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String PORT = "/ports/port[name=eth0/1]";
@@ -56,14 +53,14 @@ class DeviceProfilesTest {
     private static Path folder;
 
     private static LoadedModel model;
-    private static ServerProcess server;
+    private static AcmeServer server;
     private static Clients clients;
     private String target = "";
 
     @BeforeAll
     static void start() {
         server = AcmeServer.startEmpty(folder);
-        clients = new Clients(server);
+        clients = server.clients();
         List<YangSource> sources = new ArrayList<>();
         var entry = new ObjectMapper().createObjectNode();
         MODULES.forEach((name, text) -> {

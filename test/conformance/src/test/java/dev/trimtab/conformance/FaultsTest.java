@@ -33,10 +33,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Everything breaks in random order while changes go on. Run with {@code -Dsurefire.extraArgs="-Dtrimtab.faults.rounds=50
- * -Dtrimtab.faults.seed=7"} for longer, and to repeat a run that failed.
+ * Everything breaks in random order while changes go on. Run with {@code -Dtrimtab.faults.rounds=50
+ * -Dtrimtab.faults.seed=7} for longer, and to repeat a run that failed.
  */
-@Tag("thorough")
+@Tag("integration")
 class FaultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ROUNDS = Scale.of(1, 2);

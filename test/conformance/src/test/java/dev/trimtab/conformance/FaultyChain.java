@@ -78,7 +78,7 @@ final class FaultyChain implements AutoCloseable {
     }
 
     private ServerProcess server() {
-        return AcmeServer.startEmpty(folder.resolve("server"));
+        return Program.startServer(folder.resolve("server"));
     }
 
     private void startAdapter() {

@@ -3,7 +3,7 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Needs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +18,6 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients that openapi-generator makes of the served documents, with the options of docs/how-to/generate-a-client.md: they compile, and
  * the programs in {@code resources/clients} do with them what people do first.
  */
-@Tag("slow")
 @DisplayName("openapi-generator")
+@Needs("openapi-generator")
 class GeneratedClientsTest {
     private static final Path TOURS = Program.HOME.resolve("test/conformance/src/test/resources/clients");
     private static final Path LIBRARIES = Program.HOME.resolve(".tools/openapi-generator");
@@ -38,13 +37,13 @@ class GeneratedClientsTest {
     private static Path folder;
 
     private static Program generator;
-    private static ServerProcess server;
+    private static AcmeServer server;
 
     @BeforeAll
     static void start() throws IOException {
         generator = Program.installed("openapi-generator").in(Map.of("JAVA_HOME", System.getProperty("java.home")));
         server = AcmeServer.startEmpty(folder);
-        try (var clients = new Clients(server)) {
+        try (var clients = server.clients()) {
             String acme = "{\"name\": \"acme\", \"model\": \"aether\", \"version\": \"2.1.0\"}";
             assertThat(clients.rest("POST", "/api/v1/targets", acme, "").status())
                     .isEqualTo(201);
@@ -71,7 +70,7 @@ class GeneratedClientsTest {
         }
         Path tour = Files.copy(TOURS.resolve("tour.ts"), folder.resolve("typescript/tour.ts"));
 
-        succeeds(Program.installed("tsc", "openapi-generator")
+        succeeds(Program.installed("tsc")
                 .run("--strict", "--target", "es2022", "--module", "commonjs", "--lib", "es2022,dom", tour.toString()));
         tours(new Program(List.of("node", folder.resolve("typescript/tour.js").toString()), Map.of()));
     }
@@ -82,7 +81,7 @@ class GeneratedClientsTest {
             generate(client, "python", "python", "packageName=" + client);
         }
 
-        tours(Program.installed("python", "openapi-generator")
+        tours(Program.installed("python")
                 .with(TOURS.resolve("tour.py").toString())
                 .in(Map.of("PYTHONPATH", folder.resolve("python").toString())));
     }

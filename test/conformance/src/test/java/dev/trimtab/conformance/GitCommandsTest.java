@@ -3,17 +3,16 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.fixtures.git.GitRemote;
-import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for configuration in Git, as processes. */
-@Tag("slow")
+@Needs(onPath = "git")
 class GitCommandsTest {
     private static final String SECRET = "/bundle[name=b]/release[name=r]/value[path=key]/secret";
 
@@ -21,12 +20,12 @@ class GitCommandsTest {
     private Path folder;
 
     private Program trimtab() {
-        return Program.jar("cli/target/trimtab-cli.jar")
+        return Program.trimtab()
                 .in(Map.of("TRIMTAB_SESSION", folder.resolve("session.json").toString()));
     }
 
-    private ServerProcess server(String name) {
-        ServerProcess server = AcmeServer.startEmpty(folder.resolve(name));
+    private AcmeServer server(String name) {
+        AcmeServer server = AcmeServer.startEmpty(folder.resolve(name));
         assertThat(trimtab()
                         .runWithInput(
                                 server.password() + "\n",

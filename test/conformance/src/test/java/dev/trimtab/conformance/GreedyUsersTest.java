@@ -58,7 +58,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One user takes all that they can get of one resource, of a server with a heap of 256 MB. Another user is still served. */
-@Tag("slow")
+@Tag("integration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GreedyUsersTest {

@@ -18,6 +18,7 @@ import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.testing.Needs;
 import dev.trimtab.testing.Scale;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
@@ -43,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random changes under random faults: whenever the server says "in sync", the device's own content equals the configuration, order
  * included. {@code -Dtrimtab.faults.seed} repeats a run.
  */
-@Tag("slow")
+@Tag("integration")
 class InSyncTest {
     private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
     private static final int ROUNDS = Scale.of(7, 35);
@@ -67,7 +68,7 @@ class InSyncTest {
     @BeforeAll
     static void start() throws IOException {
         System.out.println("seed " + SEED);
-        server = AcmeServer.startEmpty(folder.resolve("server"));
+        server = Program.startServer(folder.resolve("server"));
         clients = new Clients(server);
         addModel(clients);
     }
@@ -80,7 +81,7 @@ class InSyncTest {
 
     @Test
     void secondTrimtab() throws Exception {
-        try (ServerProcess second = AcmeServer.startEmpty(folder.resolve("second"));
+        try (ServerProcess second = Program.startServer(folder.resolve("second"));
                 var device = new Clients(second)) {
             addModel(device);
             for (String settings : List.of("correct false", "report false", "report true")) {
@@ -98,6 +99,7 @@ class InSyncTest {
     @ParameterizedTest
     @Tag("thorough")
     @ValueSource(strings = {"lemming-correct-false", "lemming-report-false", "lemming-report-true"})
+    @Needs("lemming")
     void lemming(String name) throws Exception {
         try (var device = new LemmingDevice(Program.installed("lemming"), folder)) {
             run(name, () -> device.stub(TIMEOUT), () -> {
@@ -108,6 +110,7 @@ class InSyncTest {
     }
 
     @Test
+    @Needs("netconfd")
     void netconfd() throws Exception {
         netconfd("correct", false, "candidate");
     }
@@ -115,8 +118,8 @@ class InSyncTest {
     @ParameterizedTest
     @Tag("thorough")
     @CsvSource({"report, false, running", "report, true, candidate"})
+    @Needs("netconfd")
     void netconfd(String drift, boolean exclusive, String datastore) throws Exception {
-        Program.installed("netconfd");
         String name = "netconfd-" + drift + "-" + exclusive;
         Path files = Files.createDirectory(folder.resolve(name));
         Files.copy(

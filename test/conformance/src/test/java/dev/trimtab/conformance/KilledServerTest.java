@@ -95,7 +95,7 @@ class KilledServerTest {
     }
 
     private ServerProcess start() {
-        return AcmeServer.startEmpty(folder.resolve("server"));
+        return Program.startServer(folder.resolve("server"));
     }
 
     private static void prepare(Clients clients, int adapterPort, String coreEndpoint) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("thorough")
 @DisplayName("lemming")
+@Needs("lemming")
 class LemmingTest {
     private static final Duration SETTLED = Duration.ofSeconds(30);
     private static final String TARGET = "/api/v1/targets/leaf";
@@ -42,7 +44,7 @@ class LemmingTest {
     static void start() throws IOException {
         Program program = Program.installed("lemming");
         device = new LemmingDevice(program, folder);
-        server = AcmeServer.startEmpty(folder);
+        server = Program.startServer(folder);
         clients = new Clients(server);
         program.run("--models", folder.resolve("models").toString());
         addTheModel(folder.resolve("models/yang"));

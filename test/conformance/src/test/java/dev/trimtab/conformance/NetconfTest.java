@@ -11,6 +11,7 @@ import dev.trimtab.fixtures.net.Relay;
 import dev.trimtab.fixtures.netconf.Ncclient;
 import dev.trimtab.fixtures.netconf.Netconfd;
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,15 +21,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The server with netconfd. ncclient reads the device, and is its other user. The server's model lacks the device's deviations. */
-@Tag("slow")
 @SuppressWarnings("NullAway.Init") // each test starts its device
+@Needs("netconfd")
 class NetconfTest {
     private static final String CREDENTIALS = "/system/v1.0.x/system/system/credentials/credential/";
     private static final AtomicInteger COUNT = new AtomicInteger();
@@ -47,8 +47,7 @@ class NetconfTest {
 
     @BeforeAll
     static void startServer() throws IOException {
-        Program.installed("netconfd");
-        server = AcmeServer.startEmpty(folder.resolve("server"));
+        server = Program.startServer(folder.resolve("server"));
         clients = new Clients(server);
         var model = JsonNodeFactory.instance.objectNode();
         model.putArray("source")
@@ -79,7 +78,7 @@ class NetconfTest {
     void threeCommandsLeadToAnImportedDeviceWithItsOwnModelsStateAndRpcs() throws Exception {
         start("--module=toaster");
         other.run(Ncclient.edit("candidate", "<name>roof</name>"), "<commit/>");
-        Program trimtab = Program.jar("cli/target/trimtab-cli.jar")
+        Program trimtab = Program.trimtab()
                 .in(Map.of("TRIMTAB_SESSION", folder.resolve("session").toString()));
         succeeds(trimtab.runWithInput(server.password() + "\n", "login", "--server", clients.url(), "--user", "admin"));
         String host = "127.0.0.1:" + device.port();
@@ -330,7 +329,7 @@ class NetconfTest {
                         () -> assertThat(other.read("running", "//cell/id")).containsExactly("1"));
         await().ignoreExceptions().untilAsserted(() -> other.run(Ncclient.LOCK));
         clients.close();
-        server = AcmeServer.startEmpty(folder.resolve("server"));
+        server = Program.startServer(folder.resolve("server"));
         clients = new Clients(server);
         send("POST", commit + "/confirm", "");
         await().untilAsserted(() -> assertThat(send("GET", transaction, "").findValuesAsText("status"))

@@ -1,38 +1,53 @@
 package dev.trimtab.conformance;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
+import dev.trimtab.cli.Main;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.testing.Jars;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Help.Ansi;
 
 /**
- * A program that is run as a process of its own.
+ * A program that is run as a process of its own. Only {@link #trimtab} runs in this JVM where it can.
  *
  * @param command the program and its first arguments
  * @param environment added to this process's own
+ * @param argumentsInThisJvm the first arguments of the command line; null for another program
  */
-record Program(List<String> command, Map<String, String> environment) {
+record Program(
+        List<String> command,
+        Map<String, String> environment,
+        @Nullable List<String> argumentsInThisJvm) {
     /** Folder of the checkout. */
     static final Path HOME = Path.of(System.getProperty("trimtab.home"));
+
+    static final String CLI = "cli/target/trimtab-cli.jar";
 
     private static final int PATIENCE_SECONDS = 300;
 
     Program {
         command = List.copyOf(command);
         environment = Map.copyOf(environment);
+    }
+
+    Program(List<String> command, Map<String, String> environment) {
+        this(command, environment, null);
     }
 
     /** What a run came to. */
@@ -43,29 +58,9 @@ record Program(List<String> command, Map<String, String> environment) {
         }
     }
 
-    /**
-     * One of the programs that {@code test/tools/install.sh} installs.
-     *
-     * <p>Where it is absent the test is skipped with the reason; it fails where everything has to be there, which the environment
-     * says with {@code CI=true}, or the system property {@code trimtab.tools.required}.
-     *
-     * @param name of the program in {@code .tools/bin}
-     * @param installed name that the install script knows it by
-     */
-    static Program installed(String name, String installed) {
-        Path program = HOME.resolve(".tools/bin").resolve(name);
-        if (!Files.isExecutable(program)) {
-            String reason = "%s is not installed: test/tools/install.sh %s".formatted(name, installed);
-            if ("true".equals(System.getenv("CI")) || Boolean.getBoolean("trimtab.tools.required")) {
-                throw new AssertionError(reason);
-            }
-            abort(reason);
-        }
-        return new Program(List.of(program.toString()), Map.of());
-    }
-
+    /** A program in {@code .tools/bin}. Its test names it with {@code @Needs}. */
     static Program installed(String name) {
-        return installed(name, name);
+        return new Program(List.of(HOME.resolve(".tools/bin").resolve(name).toString()), Map.of());
     }
 
     /** A jar of this project. */
@@ -73,15 +68,30 @@ record Program(List<String> command, Map<String, String> environment) {
         return new Program(Jars.command(path, "512m"), Map.of());
     }
 
+    /** The command line. A JVM for each command would cost ten times as much, so only {@link #startInto} starts one. */
+    static Program trimtab() {
+        return new Program(jar(CLI).command(), Map.of(), List.of());
+    }
+
+    /** Starts a server without targets as a process of its own. */
+    static ServerProcess startServer(Path folder) {
+        return ServerProcess.start(jar("server/app/target/trimtab-server.jar").command(), folder, Map.of());
+    }
+
     /** The same program with further first arguments. */
     Program with(String... arguments) {
-        var longer = new ArrayList<>(command);
-        longer.addAll(List.of(arguments));
-        return new Program(longer, environment);
+        return new Program(
+                concat(command, arguments),
+                environment,
+                argumentsInThisJvm == null ? null : concat(argumentsInThisJvm, arguments));
+    }
+
+    private static List<String> concat(List<String> first, String... more) {
+        return Stream.concat(first.stream(), Stream.of(more)).toList();
     }
 
     Program in(Map<String, String> variables) {
-        return new Program(command, variables);
+        return new Program(command, variables, argumentsInThisJvm);
     }
 
     /** Runs it to its end without any input. */
@@ -91,6 +101,9 @@ record Program(List<String> command, Map<String, String> environment) {
 
     /** Runs it to its end; one that takes longer than five minutes is ended, and that is a failure. */
     Outcome runWithInput(String input, String... arguments) {
+        if (argumentsInThisJvm != null) {
+            return runInThisJvm(input, concat(argumentsInThisJvm, arguments));
+        }
         Process process = start(builder(arguments));
         try {
             var out = CompletableFuture.supplyAsync(() -> text(process.getInputStream()));
@@ -113,6 +126,19 @@ record Program(List<String> command, Map<String, String> environment) {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    private Outcome runInThisJvm(String input, List<String> words) {
+        var out = new StringWriter();
+        var err = new StringWriter();
+        var terminal = new Terminal(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                new PrintWriter(out),
+                new PrintWriter(err),
+                Ansi.OFF,
+                environment);
+        int exit = Main.run(terminal, words.toArray(String[]::new));
+        return new Outcome(exit, out.toString(), err.toString());
     }
 
     /** Starts it with all that it prints going into a file; the caller ends it. */

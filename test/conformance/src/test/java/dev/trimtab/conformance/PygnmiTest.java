@@ -4,19 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gNMI service as pygnmi sees it, a client on another gRPC stack; what it does is in {@code pygnmi_client.py}. */
-@Tag("slow")
 @DisplayName("pygnmi")
+@Needs("pygnmi")
 class PygnmiTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path SCRIPT = Program.HOME.resolve("test/conformance/src/test/resources/pygnmi_client.py");
@@ -29,7 +29,7 @@ class PygnmiTest {
 
     @BeforeAll
     static void start() {
-        Program python = Program.installed("python", "pygnmi");
+        Program python = Program.installed("python");
         server = AcmeServer.start(folder);
         pygnmi = python.with(SCRIPT.toString(), server.gnmiAddress()).in(Map.of("PASSWORD", server.password()));
     }

@@ -3,6 +3,7 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,13 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The section "Ten minutes with it" of the README: every command is run as it stands there, one after the other. */
-@Tag("slow")
 @DisplayName("the README's commands")
+@Needs(value = "gnmic", onPath = "curl")
 class ReadmeTest {
     private static final Pattern SECTION = Pattern.compile("(?ms)^## Ten minutes with it$(.*?)^## ");
     private static final Pattern COMMAND = Pattern.compile("(?m)^(\\./trimtab (?!up)|curl |gnmic ).*$");
@@ -27,13 +27,9 @@ class ReadmeTest {
     @Test
     void everyCommandWorks() throws IOException {
         List<String> commands = commands();
-        if (!Files.isExecutable(Program.HOME.resolve(".tools/bin/gnmic"))) { // GnmicTest tells of that
-            commands =
-                    commands.stream().filter(line -> !line.startsWith("gnmic")).toList();
-        }
         assertThat(commands).hasSizeGreaterThan(8);
 
-        try (ServerProcess server = AcmeServer.startEmpty(folder.resolve("server"))) {
+        try (ServerProcess server = Program.startServer(folder.resolve("server"))) {
             Program shell = shell();
             for (String command : commands) {
                 Program.Outcome outcome = shell.runWithInput(server.password() + "\n", bound(command, server));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +13,13 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The OpenAPI documents that the server serves, as redocly's linter judges them. */
-@Tag("slow")
 @DisplayName("redocly")
+@Needs("redocly")
 class RedoclyTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -28,7 +27,7 @@ class RedoclyTest {
     private static Path folder;
 
     private static Program redocly;
-    private static ServerProcess server;
+    private static AcmeServer server;
 
     @BeforeAll
     static void start() {
@@ -57,7 +56,7 @@ class RedoclyTest {
     }
 
     private static Path fetch(String document) throws IOException {
-        try (var clients = new Clients(server)) {
+        try (var clients = server.clients()) {
             Clients.Answer answer = clients.rest("GET", "/openapi/" + document, "", "");
             assertThat(answer.status()).isEqualTo(200);
             return Files.writeString(

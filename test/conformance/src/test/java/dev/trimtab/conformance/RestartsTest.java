@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>Every test begins where the last one ended, because a start of the server takes longer than most tests.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("thorough")
+@Tag("integration")
 class RestartsTest {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final Duration SETTLED = Duration.ofSeconds(60);
@@ -104,7 +104,7 @@ class RestartsTest {
     }
 
     private void startServer() {
-        server = AcmeServer.startEmpty(folder.resolve("server"));
+        server = Program.startServer(folder.resolve("server"));
         clients = new Clients(server);
     }
 

@@ -2,8 +2,7 @@ package dev.trimtab.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.fixtures.demo.Clients;
-import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.testing.Needs;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,14 +15,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The served documents say what the server answers: schemathesis makes requests of them and compares. */
-@Tag("slow")
 @DisplayName("schemathesis")
+@Needs("schemathesis")
 class SchemathesisTest {
     private static final Path SETTINGS = Program.HOME.resolve("test/conformance/src/test/resources/schemathesis.toml");
     private static final Pattern STATUS = Pattern.compile("\"status_code\":\\s*(\\d+)");
@@ -58,13 +56,13 @@ class SchemathesisTest {
     private static Path folder;
 
     private static Program schemathesis;
-    private static ServerProcess server;
+    private static AcmeServer server;
 
     @BeforeAll
     static void start() {
         schemathesis = Program.installed("schemathesis");
         server = AcmeServer.startEmpty(folder);
-        try (var clients = new Clients(server)) {
+        try (var clients = server.clients()) {
             String older = "{\"name\": \"older\", \"model\": \"aether\", \"version\": \"2.0.0\"}";
             assertThat(clients.rest("POST", "/api/v1/targets", older, "").status())
                     .isEqualTo(201);
@@ -76,7 +74,7 @@ class SchemathesisTest {
 
     /** A target that requests find something in; a write may have removed it. */
     private static void addAcme() {
-        try (var clients = new Clients(server)) {
+        try (var clients = server.clients()) {
             String acme = "{\"name\": \"acme\", \"model\": \"aether\", \"version\": \"2.1.0\"}";
             assertThat(clients.rest("POST", "/api/v1/targets", acme, "").status())
                     .isIn(201, 409);
@@ -106,7 +104,7 @@ class SchemathesisTest {
         addAcme();
         String url = "http://127.0.0.1:" + server.restPort();
         Path file = folder.resolve(document.replace('/', '-') + ".json");
-        try (var clients = new Clients(server)) {
+        try (var clients = server.clients()) {
             Files.writeString(file, clients.rest("GET", document, "", "").body().toString());
         }
         Path report = folder.resolve("report" + document.replace('/', '-') + methods.length());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A device has configuration that others gave it. It keeps that, whatever happens between the server and the device. */
-@Tag("slow")
+@Tag("integration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SharedDeviceTest {
     private static final Duration DEADLINE = Duration.ofSeconds(10);
@@ -78,7 +78,7 @@ class SharedDeviceTest {
     }
 
     private void startServer() {
-        server = AcmeServer.startEmpty(folder.resolve("server"));
+        server = Program.startServer(folder.resolve("server"));
         clients = new Clients(server);
     }
 

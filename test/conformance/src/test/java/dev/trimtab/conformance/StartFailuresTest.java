@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that cannot start says why in one sentence, ends, and leaves the data as it was. */
-@Tag("slow")
+@Tag("integration")
 class StartFailuresTest {
     private static final int END_MAX_SECONDS = 60;
     private static final String LOG_LINE = "\\d{4}-\\d\\d-\\d\\dT\\S+ INFO .*";

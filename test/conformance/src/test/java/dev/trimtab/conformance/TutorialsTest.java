@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the commands of each page in docs/tutorials as they stand there, against one {@code demo --empty}. See "Run the tests". */
-@Tag("slow")
+@Tag("integration")
 class TutorialsTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(sh|text)\n(.*?)^```");
 

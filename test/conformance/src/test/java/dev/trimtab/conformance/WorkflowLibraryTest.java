@@ -16,7 +16,6 @@ import dev.trimtab.fixtures.AetherEnterprise;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
-import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,13 +24,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** The workflows that come with the server, on a server process with the SD-Core adapter and two simulated cores. */
-@Tag("slow")
 class WorkflowLibraryTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration SOON = Duration.ofMillis(100);
@@ -46,7 +43,7 @@ class WorkflowLibraryTest {
     private static SimulatedSdCore core;
     private static SimulatedSdCore otherCore;
     private static AdapterServer adapter;
-    private static ServerProcess server;
+    private static AcmeServer server;
     private static Clients clients;
 
     @BeforeAll
@@ -55,7 +52,7 @@ class WorkflowLibraryTest {
         otherCore = SimulatedSdCore.start();
         adapter = SdCoreAdapter.start(AdapterSettings.of("127.0.0.1", 0, folder.resolve("adapter")), SETTINGS);
         server = AcmeServer.startEmpty(folder.resolve("server"));
-        clients = new Clients(server);
+        clients = server.clients();
         clients.set("system", "/system/targets/target[name=acme]", """
                 {"model":"aether","version":"2.1.0",
                  "connection":{"address":"127.0.0.1","port":%d,"tls":false,"exclusive":true}}""".formatted(adapter.port()));

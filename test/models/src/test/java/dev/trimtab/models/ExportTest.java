@@ -58,7 +58,6 @@ class ExportTest {
         assertThat(check(model.load(), Scale.of(20, 100))).isPositive();
     }
 
-    @Tag("slow")
     @Tag("corpora")
     @ParameterizedTest
     @EnumSource(names = "(OC|IETF)_.*", mode = EnumSource.Mode.MATCH_ALL)

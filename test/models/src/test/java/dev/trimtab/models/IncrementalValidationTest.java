@@ -53,7 +53,6 @@ class IncrementalValidationTest {
     }
 
     @Property(tries = 25, seed = SEED, edgeCases = EdgeCasesMode.NONE)
-    @Tag("slow")
     @Tag("corpora")
     @AddLifecycleHook(SkippedWithoutPublicModels.class)
     @Label("YV-29: random edits of public models are validated as the whole is")

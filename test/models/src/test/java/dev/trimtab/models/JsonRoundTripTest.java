@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
@@ -15,6 +14,7 @@ import dev.trimtab.models.generate.Document;
 import dev.trimtab.models.generate.Json;
 import dev.trimtab.models.generate.Repair;
 import dev.trimtab.models.generate.TreeGenerator;
+import dev.trimtab.testing.Needs;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +56,6 @@ class JsonRoundTripTest {
         }
     }
 
-    @Tag("slow")
     @Tag("corpora")
     @ParameterizedTest(name = "JS-17: trees with the nodes of every module of {0} are printed and read again")
     @EnumSource
@@ -93,12 +92,11 @@ class JsonRoundTripTest {
                 .isEqualTo(tree);
     }
 
-    @Tag("slow")
     @Tag("corpora")
     @ParameterizedTest(name = "JS-17: random trees of {0} are printed as yanglint prints them")
     @EnumSource
+    @Needs("yanglint")
     void treesAreWhatYanglintPrints(TestedModel model, @TempDir Path folder) throws IOException {
-        assumeTrue(YanglintSession.isInstalled(), YanglintSession.ABSENT);
         Judge judge = Judge.of(model.load());
         try (var yanglint = YanglintSession.start(folder, judge.model().description())) {
             for (int seed = 1; seed <= Scale.of(2, 15); seed++) {
@@ -112,12 +110,11 @@ class JsonRoundTripTest {
         }
     }
 
-    @Tag("slow")
     @Tag("corpora")
     @ParameterizedTest(name = "JS-17: trees with nodes of every module of {0} are printed as yanglint prints them")
     @EnumSource
+    @Needs("yanglint")
     void treesOfWholeCorporaAreWhatYanglintPrints(Corpus corpus, @TempDir Path folder) throws IOException {
-        assumeTrue(YanglintSession.isInstalled(), YanglintSession.ABSENT);
         Judge judge = Judge.of(corpus.loadJudged());
         var all = new TreeGenerator(judge.model(), new Dice(0), 0);
         Map<String, List<SchemaNode>> modules =

@@ -1,13 +1,13 @@
 package dev.trimtab.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +25,8 @@ class KnownDifferenceTest {
 
     @ParameterizedTest
     @MethodSource("all")
+    @Needs("yanglint")
     void yanglintStillSaysOtherwise(KnownDifference difference, @TempDir Path folder) throws IOException {
-        assumeTrue(YanglintSession.isInstalled(), YanglintSession.ABSENT);
         Judge judge = Judge.of(LoadedModel.load(description(difference.statements())));
         try (var yanglint = YanglintSession.start(folder, judge.model().description())) {
             List<String> ours = judge.objections(difference.document());

@@ -19,9 +19,6 @@ import java.util.stream.Collectors;
  * <p>Its shell answers an unknown command with that command's name: sent after each question, it marks the end of the answer.
  */
 final class YanglintSession implements AutoCloseable {
-    /** Why a test is skipped. */
-    static final String ABSENT = "yanglint (Debian package libyang-tools) is not installed";
-
     /** It cuts a line after 4096 characters. */
     private static final int MODULES_A_LINE = 20;
 
@@ -53,10 +50,6 @@ final class YanglintSession implements AutoCloseable {
         this.process = process;
         this.commands = process.outputWriter(StandardCharsets.UTF_8);
         this.answers = process.inputReader(StandardCharsets.UTF_8);
-    }
-
-    static boolean isInstalled() {
-        return Files.isExecutable(COMMAND);
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.trimtab.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelDescription;
@@ -11,6 +10,7 @@ import dev.trimtab.models.generate.Mutator;
 import dev.trimtab.models.generate.Repair;
 import dev.trimtab.models.generate.SchemaGenerator;
 import dev.trimtab.models.generate.TreeGenerator;
+import dev.trimtab.testing.Needs;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Random configurations, valid ones and ones with a mistake: the server and yanglint give the same verdict, but for what
  * {@link KnownDifference} lists.
  */
+@Needs("yanglint")
 class YanglintVerdictTest {
     private static final int SIZE_MAX = 40;
     private static final int MUTANTS = 6;
@@ -43,7 +44,6 @@ class YanglintVerdictTest {
         compare(model, folder, FEW);
     }
 
-    @Tag("slow")
     @ParameterizedTest(
             name = "YV-1, YV-3, YV-5, YV-8, YV-13, YV-16, YV-17, YV-18, YV-19, YV-21: yanglint agrees on much of {0}")
     @EnumSource
@@ -65,7 +65,6 @@ class YanglintVerdictTest {
     }
 
     private static void compareDrawn(Path folder, int from, int to) throws IOException {
-        assumeTrue(YanglintSession.isInstalled(), YanglintSession.ABSENT);
         var comparison = new Comparison();
         int crashes = 0;
         for (int seed = from; seed <= to; seed++) {
@@ -82,7 +81,6 @@ class YanglintVerdictTest {
     }
 
     private static void compare(TestedModel tested, Path folder, int documents) throws IOException {
-        assumeTrue(YanglintSession.isInstalled(), YanglintSession.ABSENT);
         var comparison = new Comparison();
         comparison.compare(Judge.of(tested.load()), folder, documents);
         comparison.assertNone(documents);

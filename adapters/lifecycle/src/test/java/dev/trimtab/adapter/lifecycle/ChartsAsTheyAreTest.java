@@ -2,7 +2,6 @@ package dev.trimtab.adapter.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +11,7 @@ import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.fixtures.kubernetes.ChartRegistry;
 import dev.trimtab.fixtures.kubernetes.Programs;
 import dev.trimtab.fixtures.kubernetes.RealKubernetes;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The habits of other people's charts, with the real Helm and a real API server. Each test has a cluster and a namespace of one name. The
  * system property {@code trimtab.helm} names another Helm for the adapter, and {@code trimtab.helm3} one that installs before it.
  */
-@Tag("slow")
+@Needs("kubernetes")
 final class ChartsAsTheyAreTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Path RESOURCES = Path.of("src/test/resources").toAbsolutePath();
@@ -55,9 +54,6 @@ final class ChartsAsTheyAreTest {
 
     @BeforeAll
     static void start(@TempDir Path programs) throws IOException {
-        assumeTrue(
-                Programs.areInstalled() || System.getenv("CI") != null,
-                "Kubernetes is not installed: test/tools/install.sh kubernetes");
         kubernetes = new RealKubernetes(programs.resolve("kubernetes"));
         registry = new ChartRegistry(programs.resolve("registry"), List.of("1.0.0"));
         registry.push(CHART, "v1.0.0");

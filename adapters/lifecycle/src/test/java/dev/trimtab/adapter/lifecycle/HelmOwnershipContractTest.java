@@ -1,7 +1,5 @@
 package dev.trimtab.adapter.lifecycle;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.AdapterContext;
@@ -12,6 +10,7 @@ import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.fixtures.kubernetes.ChartRegistry;
 import dev.trimtab.fixtures.kubernetes.Programs;
 import dev.trimtab.fixtures.kubernetes.RealKubernetes;
+import dev.trimtab.testing.Needs;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,18 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The kit's contract for the adapter {@code lifecycle}, with the real Helm and API server. */
-@Tag("slow")
+@Needs("kubernetes")
 final class HelmOwnershipContractTest {
     @Test
     void destroysNothingByAccident(@TempDir Path folder) throws IOException {
-        assumeTrue(
-                Programs.areInstalled() || System.getenv("CI") != null,
-                "Kubernetes is not installed: test/tools/install.sh kubernetes");
         try (var kubernetes = new RealKubernetes(folder.resolve("kubernetes"));
                 var registry = new ChartRegistry(folder.resolve("registry"), List.of("1.0.0"))) {
             kubernetes.writeCredentials(folder.resolve("credentials/lab"));

@@ -14,6 +14,7 @@ import dev.trimtab.fixtures.kubernetes.FluxStandIn;
 import dev.trimtab.fixtures.kubernetes.Programs;
 import dev.trimtab.fixtures.kubernetes.RealKubernetes;
 import dev.trimtab.fixtures.kubernetes.SimulatedApiServer;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,12 +27,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The adapter against a real API server with its controller manager, the real Helm, and the CRDs of Flux and Fleet. */
-@Tag("slow")
+@Needs("kubernetes")
 final class RealKubernetesTest {
     private static final KubeKind DEPLOYMENT = KubeKind.namespaced("apps/v1", "Deployment");
     private static final String SECRET = "{'path':'login.password','secret':'hunter2'},{'path':'replicas','json':'2'}";
@@ -49,9 +49,6 @@ final class RealKubernetesTest {
 
     @BeforeAll
     static void start(@TempDir Path programs) throws IOException {
-        assumeTrue(
-                Programs.areInstalled() || System.getenv("CI") != null,
-                "Kubernetes is not installed: test/tools/install.sh kubernetes");
         kubernetes = new RealKubernetes(programs.resolve("kubernetes"));
         registry = new ChartRegistry(programs.resolve("registry"), List.of("1.0.0", "1.1.0", "2.0.0"));
         packages = programs.resolve("registry/packages");

@@ -3,7 +3,6 @@ package dev.trimtab.adapter.provisioning;
 import static dev.trimtab.adapter.kit.contract.OwnershipContract.TARGET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.AdapterContext;
@@ -17,10 +16,10 @@ import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.adapter.provisioning.projects.KubernetesAdapter;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.fixtures.kubernetes.Programs;
 import dev.trimtab.fixtures.kubernetes.RealKubernetes;
 import dev.trimtab.model.Path;
 import dev.trimtab.plugin.provisioning.ProvisioningPlugin;
+import dev.trimtab.testing.Needs;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.time.Duration;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The adapter {@code kubernetes} on a real API server that others use too. Each entry is a project. */
+@Needs("kubernetes")
 final class ProjectsOwnershipTest implements Subject {
     private static final LoadedModel MODEL = AdapterModel.load(new ProvisioningPlugin().describe());
     private static final KubeKind QUOTA = KubeKind.namespaced("v1", "ResourceQuota");
@@ -57,9 +57,6 @@ final class ProjectsOwnershipTest implements Subject {
 
     @BeforeAll
     static void startKubernetes(@TempDir java.nio.file.Path programs) throws IOException {
-        assumeTrue(
-                Programs.areInstalled() || System.getenv("CI") != null,
-                "Kubernetes is not installed: test/tools/install.sh kubernetes");
         kubernetes = new RealKubernetes(programs.resolve("kubernetes"));
     }
 

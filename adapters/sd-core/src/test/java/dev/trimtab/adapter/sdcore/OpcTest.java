@@ -1,11 +1,10 @@
 package dev.trimtab.adapter.sdcore;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -30,8 +29,8 @@ class OpcTest {
 
     /** It does not print an OPc. */
     @Test
+    @Needs("osmo-auc-gen")
     void osmoAucGenMakesTheSameVectorFromOpAndFromTheDerivedOpc() throws IOException {
-        assumeTrue(Files.isExecutable(OSMO), "osmo-auc-gen is not installed: test/tools/install.sh osmo-auc-gen");
         var random = new Random(1);
         for (int i = 0; i < 20; i++) {
             String k = "%016x%016x".formatted(random.nextLong(), random.nextLong());

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * One rule a test, each against the same enterprise; {@code golden/enterprise.txt} holds the whole translation of it. Run with
- * {@code -Dsurefire.extraArgs=-Dgolden.write=true} to write that file anew, then read the difference.
+ * {@code -Dgolden.write=true} to write that file anew, then read the difference.
  */
 class SdCoreTranslationTest {
     private static final ObjectMapper JSON = new ObjectMapper();

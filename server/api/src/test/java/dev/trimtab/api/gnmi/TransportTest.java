@@ -27,6 +27,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class TransportTest {
     @Test
     @DisplayName(
             "TLS-2: a certificate of another authority fails the handshake, and the authorities change while it serves")
+    @Tag("slow") // gRPC reads the CA certificates again once a minute
     void checksClientCertificates() throws Exception {
         assertThat(callAs(first)).isEqualTo(Code.UNIMPLEMENTED);
         assertThat(callAs(second)).isEqualTo(Code.UNAVAILABLE);

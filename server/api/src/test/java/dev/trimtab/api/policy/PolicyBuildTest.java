@@ -3,6 +3,7 @@ package dev.trimtab.api.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Holds the committed module to the policy's text, and runs the policy's own tests; both with the program {@code opa}. */
+@Needs("opa")
 class PolicyBuildTest {
     private static final Path HOME = OpaProgram.HOME;
     private static final Path APP = HOME.resolve("server/api");
@@ -20,7 +22,7 @@ class PolicyBuildTest {
 
     @Test
     void committedModuleIsWhatThePolicyCompilesTo(@TempDir Path folder) throws Exception {
-        Path opa = OpaProgram.require();
+        Path opa = OpaProgram.PROGRAM;
         assumeTrue(
                 version(opa).contains("Version: " + pinnedVersion()),
                 () -> opa + " is not the version that install.sh pins");
@@ -40,7 +42,7 @@ class PolicyBuildTest {
     void policyPassesItsOwnTests() throws Exception {
         Result tests = run(
                 List.of(
-                        OpaProgram.require().toString(),
+                        OpaProgram.PROGRAM.toString(),
                         "test",
                         "--verbose",
                         APP.resolve("src/main/rego").toString(),

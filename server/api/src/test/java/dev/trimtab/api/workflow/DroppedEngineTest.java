@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine is dropped again and again, at any point, and built anew on the same store. */
-@Tag("thorough")
+@Tag("integration")
 final class DroppedEngineTest {
     private static final int INSTANCES = 1000;
     private static final String COUNT = """

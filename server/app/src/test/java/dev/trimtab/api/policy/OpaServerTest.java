@@ -17,6 +17,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.store.tls.TestCertificate;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Open Policy Agent server beside the engine in the process. */
+@Needs("opa")
 class OpaServerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final List<String> ROLES =
@@ -52,7 +54,7 @@ class OpaServerTest {
 
     @BeforeAll
     static void start() throws IOException {
-        String program = OpaProgram.require().toString();
+        String program = OpaProgram.PROGRAM.toString();
         int port;
         try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
@@ -230,7 +232,7 @@ class OpaServerTest {
                 port = free.getLocalPort();
             }
             List<String> command = new ArrayList<>(
-                    List.of(OpaProgram.require().toString(), "run", "--server", "--addr=127.0.0.1:" + port));
+                    List.of(OpaProgram.PROGRAM.toString(), "run", "--server", "--addr=127.0.0.1:" + port));
             command.addAll(tls);
             command.addAll(List.of(options));
             command.addAll(List.of(OpaProgram.POLICY.toString(), OpaProgram.DATA.toString()));

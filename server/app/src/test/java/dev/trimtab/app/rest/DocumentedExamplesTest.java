@@ -1,10 +1,10 @@
 package dev.trimtab.app.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever copies the examples of docs/rest.md into a shell, in their order, gets the answers that stand there. */
+@Needs(onPath = "curl")
 final class DocumentedExamplesTest {
     private static final Path DOCUMENT = Path.of("../../docs/rest.md");
     /** Commands, and the JSON that may come right after them. */
@@ -25,7 +26,6 @@ final class DocumentedExamplesTest {
 
     @Test
     void examplesOfRestWork(@TempDir Path folder) throws Exception {
-        assumeTrue("true".equals(System.getenv("CI")) || hasCurl(), "curl is not installed");
         Matcher example = EXAMPLE.matcher(Files.readString(DOCUMENT));
         int count = 0;
         try (var rest = AllFeatures.rest(folder)) {
@@ -45,10 +45,6 @@ final class DocumentedExamplesTest {
             }
         }
         assertThat(count).isGreaterThan(5);
-    }
-
-    private static boolean hasCurl() throws IOException, InterruptedException {
-        return new ProcessBuilder("sh", "-c", "command -v curl").start().waitFor() == 0;
     }
 
     private static String run(String script) throws IOException, InterruptedException {

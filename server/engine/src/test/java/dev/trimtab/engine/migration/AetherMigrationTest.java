@@ -29,7 +29,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * What becomes of the example configurations of Aether, down to the last value; the golden files hold the notes and the new
- * configuration. Run with {@code -Dsurefire.extraArgs=-Dgolden.write=true} to write them anew, then read the difference.
+ * configuration. Run with {@code -Dgolden.write=true} to write them anew, then read the difference.
  */
 class AetherMigrationTest {
     private static final Path YANG = Path.of(System.getProperty("trimtab.home", "../.."), "yang", "aether");

@@ -57,7 +57,6 @@ class CorporaTest {
             Map.entry("'revision date-revision' is not a date", List.of("ietf-template")));
 
     @Test
-    @Tag("slow")
     void everyModuleOfAnRfcIsAModelOfItsOwnButForThoseThatAreKnown() {
         assumeThereAre("ietf");
         Corpus ietf = Corpus.of(CORPORA.resolve("ietf"));
@@ -76,7 +75,6 @@ class CorporaTest {
     }
 
     @Test
-    @Tag("slow")
     void everyActionOfAnRfcHasRulesThatCompile() {
         assumeThereAre("ietf");
         Corpus ietf = Corpus.of(CORPORA.resolve("ietf"));

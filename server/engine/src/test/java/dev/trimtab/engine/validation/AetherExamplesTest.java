@@ -2,7 +2,6 @@ package dev.trimtab.engine.validation;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.schema.Instance;
@@ -10,6 +9,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Violation;
 import dev.trimtab.plugin.aether.v2_0.Aether20Plugin;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.testing.Needs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,8 +93,8 @@ class AetherExamplesTest {
 
     @ParameterizedTest
     @MethodSource("allDocuments")
+    @Needs("yanglint")
     void yanglintGivesTheSameVerdict(Path document, @TempDir Path folder) throws IOException, InterruptedException {
-        assumeTrue(Yanglint.isInstalled(), "yanglint (Debian package libyang-tools) is not installed");
         String version = versionOf(document);
 
         boolean accepted = Yanglint.accepts(model(version).description().sources(), document, folder);

@@ -2,7 +2,6 @@ package dev.trimtab.engine.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
@@ -14,6 +13,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Quirk;
 import dev.trimtab.model.Violation;
 import dev.trimtab.model.YangSource;
+import dev.trimtab.testing.Needs;
 import dev.trimtab.testing.VendorModel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,7 +82,6 @@ class VendorModelsTest {
     }
 
     private void assertYanglintSays(boolean isValid, ModelDescription model, String json) throws Exception {
-        assumeTrue(Yanglint.isInstalled(), "yanglint is not installed");
         Path document = Files.writeString(folder.resolve("data.json"), json.replace('\'', '"'));
         assertThat(Yanglint.accepts(model.sources(), document, folder)).isEqualTo(isValid);
     }
@@ -197,6 +196,7 @@ class VendorModelsTest {
     }
 
     @Test
+    @Needs("yanglint")
     void anchorsAreCharactersOtherwiseAndTheModelSaysSo() throws Exception {
         String body = "leaf s { type string { pattern '^a$'; } } leaf hash { type string { pattern '$0$.*'; } }";
         ServedModel served = served(body);
@@ -235,6 +235,7 @@ class VendorModelsTest {
             /l:l/l:t | units s;                          | false
             /l:l     | unique a;                         | false
             """)
+    @Needs("yanglint")
     void deviationDeletesOnlyWhatIsThere(String target, String deleted, boolean isThere) throws Exception {
         List<YangSource> sources = new ArrayList<>(description(DEVIATED).sources());
         String header = "module d { yang-version 1.1; namespace urn:d; prefix d; import m { prefix l; }\n";
@@ -255,6 +256,7 @@ class VendorModelsTest {
 
     @ParameterizedTest
     @CsvSource({"/m:c/x, true", "/c/x, false", "/c/m:x, false"})
+    @Needs("yanglint")
     void instanceIdentifierBeginsWithItsModule(String value, boolean isValid) throws Exception {
         String body = "container c { leaf x { type string; } } leaf i { type instance-identifier; }";
         String json = "{'m:c': {'x': 'y'}, 'm:i': '" + value + "'}";

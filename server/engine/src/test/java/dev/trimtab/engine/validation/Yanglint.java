@@ -13,10 +13,6 @@ final class Yanglint {
 
     private Yanglint() {}
 
-    static boolean isInstalled() {
-        return Files.isExecutable(COMMAND);
-    }
-
     /**
      * Whether yanglint accepts {@code document} as a configuration of the modules.
      *

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server killed with SIGKILL while it writes, again and again. */
-@Tag("slow")
+@Tag("integration")
 class KilledProcessTest {
     private static final int ROUNDS = Scale.of(2, 5);
 

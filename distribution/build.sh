@@ -1,0 +1,77 @@
+# shellcheck shell=bash disable=SC2154
+# Builds what has changed in a checkout. Needs the variables of ./trimtab, launch.sh and caches.sh.
+
+built=$home/target/built
+cli_built=$home/target/cli-built
+
+# Whether a source or a resource below the folders $2... is newer than the build that left the mark $1. A folder is newer when a file is deleted.
+stale() {
+    local mark=$1
+    shift
+    [ -e "$mark" ] || return 0
+    [ -n "$(cd "$home" && find "$@" \( -name target -not -path "*/src/*" -o -name .git -o -name .tools -o -name node_modules -o -path ./data -o -path ./docs \) -prune -o \
+        \( -path '*/src/*' -o -name pom.xml -o -name package-lock.json -o -path './yang/*' -o -path './workflow/library/*' -o -path './portal/public/*' \
+        -o -path './examples/*.ya*' -o -path './deploy/monitoring/*' \) -newer "$mark" -print -quit)" ]
+}
+
+# Runs $@ while no other build runs: two would write the same files.
+with_build_lock() {
+    mkdir -p "$home/target"
+    (
+        ! command -v flock >/dev/null || flock 9
+        "$@"
+    ) 9>"$home/target/.building"
+}
+
+# Runs Maven with the arguments $2..., and leaves the mark $1; quiet but for one line a module, the whole log in target/build.log.
+compile() {
+    local mark=$1 log=$home/target/build.log status=0
+    shift
+    touch "$home/target/building" # before the build: what is edited meanwhile is newer
+    [ -d "${HOME:-}/.m2/repository" ] || printf 'The first build downloads its libraries and takes a few minutes.\n' >&2
+    (cd "$home" && ./mvnw -B -ntp -T 1C -DskipTests "$@" package) </dev/null 2>&1 \
+        | tee "$log" | sed -n -u -e 's/^\[INFO\] Building Trimtab: \(.*\) [0-9][^ ]* *\(\[.*\]\)\{0,1\}$/building \2 \1/p' -e '/^portal: /p' >&2 || status=$?
+    if [ "$status" -ne 0 ]; then
+        grep -m 40 -E '^\[ERROR\]|^\[WARNING\] .*\.java' "$log" >&2 || tail -n 20 "$log" >&2
+        fail "the build failed; the whole log is in $log"
+    fi
+    mv -f "$home/target/building" "$mark"
+}
+
+# Whoever waited for the lock finds everything built.
+compile_if_stale() { ! stale "$1" . || compile "$@"; }
+
+# Builds every module.
+build() {
+    ! stale "$built" . || with_build_lock compile_if_stale "$built" || exit
+    refresh_cli_cache
+}
+
+# Builds the module $1 and those that it depends on.
+build_module() {
+    local mark=$home/target/built-${1//\//-}
+    ! stale "$built" . || with_build_lock compile_if_stale "$mark" -pl "$1" -am || exit
+}
+
+# Builds what the client commands need, which is none of the server's modules.
+build_cli() {
+    local sources=(cli client/src connections documents pom.xml)
+    if stale "$built" "${sources[@]}" && stale "$cli_built" "${sources[@]}"; then
+        with_build_lock compile "$cli_built" -pl cli -am || exit
+    fi
+    refresh_cli_cache
+}
+
+refresh_cli_cache() {
+    local log=$home/target/cache.log
+    ! has_cache "$cli_jar" && [ -w "${cli_jar%/*}" ] || return 0
+    cache_cli >"$log" 2>&1 || printf 'trimtab: commands start slowly, the reason is in %s\n' "$log" >&2
+}
+
+# Making this cache takes longer than what the next start saves, so only "trimtab build", the integration tests and the bench do it.
+refresh_server_cache() {
+    local log=$home/target/cache-server.log
+    ! has_cache "$server_jar" "$cli_jar" || return 0
+    printf 'preparing quick starts\n' >&2
+    cache_server >"$log" 2>&1 </dev/null || printf 'trimtab: the server starts slowly, the reason is in %s\n' "$log" >&2
+}

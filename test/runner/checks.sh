@@ -1,0 +1,63 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# The checks that are no Java tests. Needs results.sh and modules.sh.
+
+checks=()
+declare -A check_about check_needs check_command
+
+# define_check NAME DESCRIPTION PROGRAM COMMAND: without the program, the check is skipped.
+define_check() {
+    checks+=("$1")
+    check_about[$1]=$2
+    check_needs[$1]=${3:-bash}
+    check_command[$1]=$4
+}
+
+run_check() { check_with "${check_needs[$1]}" "$1" eval "${check_command[$1]}"; }
+
+define_check programs "installs other people's programs into .tools" '' install_programs
+define_check quick-starts "prepares the JVMs' caches" '' refresh_server_cache
+define_check portal 'the unit tests of the portal' '' portal/test/unit.sh
+define_check demo "the demo's stages" '' 'short_lived ./trimtab demo --check'
+define_check cluster-demo 'the demo of a cluster' '' 'short_lived ./trimtab demo --nodes 3 --check'
+define_check browser 'the portal in a browser' .tools/bin/chromium portal/test/browser.sh
+define_check lint-java 'Error Prone and NullAway on the main sources' '' 'test/lint/java main'
+define_check lint-java-tests 'the same on the tests' '' 'test/lint/java test'
+define_check format 'Spotless, and the rules for dependencies' '' './mvnw -B -ntp -q -Pformat --fail-at-end validate'
+define_check lint-javascript 'ESLint and Prettier' node 'test/lint/run javascript'
+define_check lint-shell ShellCheck .tools/bin/shellcheck 'test/lint/run shell'
+define_check lint-python 'ruff and mypy' .tools/bin/ruff 'test/lint/run python'
+define_check lint-yang yanglint yanglint test/tools/yang-lint
+define_check runner 'this command itself' '' test/runner/check.sh
+define_check references 'the generated references are current' '' 'test/tools/references --check'
+define_check manual 'the links and the navigation of the manual' .tools/bin/mkdocs './trimtab manual'
+define_check releases 'commands, settings and protocols of earlier releases' .tools/bin/buf test/compatibility/check.sh
+define_check example-services 'the tests of the example services' '' test_example_services
+define_check example-adapter 'the example adapter, built outside the checkout' '' test/examples/check.sh
+define_check archive 'the archive and the installation' curl test/install/check.sh
+define_check packages 'the image, the Debian package and the SBOM that "archive" has made' .tools/bin/umoci test/install/artifacts.sh
+define_check clone 'the installation from a fresh clone' git 'test/install/check.sh --clone'
+define_check conformance-table 'docs/conformance.md is what the last whole run gave' python3 check_conformance_table
+
+programs=(chromium shellcheck ruff mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo prometheus helm umoci osmo-auc-gen netconfd kubernetes gnmic)
+install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
+
+# Runs $@ without the JVM's optimising compiler, which costs more than it saves in a minute.
+short_lived() { TRIMTAB_JAVA_OPTIONS="${TRIMTAB_JAVA_OPTIONS:-} -XX:TieredStopAtLevel=1" "$@"; }
+
+test_example_services() {
+    ./trimtab services test examples/services/camera-network && ./trimtab services test examples/services/edge-app
+}
+
+# What needs public models is skipped without them, and the table must stay the same: most machines do not have them.
+check_conformance_table() {
+    local results=("$logs") logs=$logs/without-models java_options=("-Dtrimtab.corpora=$home/target/absent") module
+    case $mode in
+        rest) results+=(target/test-logs/usual) ;;
+        named) results=(target/test-logs/all) ;;
+    esac
+    test/tools/conformance --check "${results[@]}" && mkdir -p "$logs" || return
+    for module in $(modules_with '@Tag\("corpora"\)'); do
+        test_module "$module" "$module" 'corpora & !thorough' || return
+    done
+    test/tools/conformance --check "${results[@]}" "$logs"
+}

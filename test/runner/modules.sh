@@ -1,0 +1,60 @@
+# shellcheck shell=bash disable=SC2034,SC2154
+# Runs the Java tests, each module in one JVM, on the class path that the build has noted. Needs results.sh.
+
+# Tag expressions of JUnit; docs/how-to/run-the-tests.md says what the tags mean.
+usual_tests='!(integration | corpora | thorough)'
+quick_tests="!slow & $usual_tests"
+other_tests='(integration | corpora) & !thorough'
+any_tests='any() | none()'
+
+# The modules that have tests. The longest come first, so that the short ones fill the end of a run.
+modules() {
+    local module
+    for module in $({
+        printf '%s\n' test/{fixtures,conformance} server/{app,api,core,store,engine} test/{compatibility,models} adapters/{lifecycle,sd-core}
+        sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml
+    } | awk '!seen[$0]++'); do
+        [ ! -d "$module/src/test/java" ] || echo "$module"
+    done
+}
+
+# The modules in which a test matches the regular expression $1.
+modules_with() {
+    local module
+    for module in $(modules); do
+        ! grep -rqE "$1" "$module/src/test/java" || echo "$module"
+    done
+}
+
+# test_module NAME MODULE TAGS [PATTERN...]: the patterns are those of dev.trimtab.testing.run.Selection.
+test_module() {
+    local name=$1 module=$2 files begun=$SECONDS counts outcome=ok tuning=()
+    case $module in
+        # They compute long. With the usual inlining, compiling would take as long as their tests.
+        server/engine | test/models) tuning=(-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600) ;;
+        # They have clusters in their JVM, whose leaders would not survive a full collection.
+        server/app | server/store | test/compatibility) tuning=(-XX:-UseParallelGC -XX:+UseG1GC) ;;
+    esac
+    files=$(files_of "$name")
+    : >"$files.tsv"
+    (cd "$module" && exec "$java" "@$distribution/server.options" "@$home/test/runner/jvm.options" "-Dtrimtab.home=$home" \
+        "-Dtrimtab.corpora=$home/../shared/corpora" "-Dtrimtab.repeat=$repeat" "${tuning[@]}" "${java_options[@]}" \
+        -cp "$PWD/target/test-classes:$PWD/target/classes:$(<target/test-class-path)" \
+        dev.trimtab.testing.run.Main "$home/$files.tsv" "${@:3}") </dev/null 2>"$files.log"
+    if ! grep -qx end "$files.tsv"; then
+        printf 'failed\t%s\n' "$name" >>"$files.tsv"
+        report_failure "$name: its JVM ended before its tests" "$files.log" "$module"
+    fi
+    [ "$(<"$files.tsv")" != end ] || return 0 # none of its tests is selected
+    counts=$(count "$files.tsv") || outcome=FAILED
+    counts=${counts/, 0 failed/}
+    report "$outcome" "$name" $((SECONDS - begun)) "${counts/, 0 skipped/}"
+    [ "$outcome" = ok ]
+}
+
+# Fails if the results of the JVMs whose names begin with $1 have no test: a name is misspelt, or a pattern is outdated.
+require_tests() {
+    grep -qsE '^(passed|failed|skipped)' "$(files_of "$1")"*.tsv && return
+    printf 'failed\t%s\n' "$1" >>"$logs/without-tests.tsv"
+    report FAILED "$1" 0 'there is no such test'
+}

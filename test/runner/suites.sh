@@ -1,0 +1,68 @@
+# shellcheck shell=bash disable=SC2154
+# What each mode of `./trimtab test` runs, and in which order. Needs the other files of this folder.
+
+lint_checks=(lint-java lint-java-tests format lint-javascript lint-shell lint-python lint-yang runner)
+product_checks=(releases cluster-demo manual references example-services)
+
+enqueue_checks() {
+    local name
+    for name in "$@"; do
+        enqueue run_check "$name"
+    done
+}
+
+check_packages() { run_check archive && run_check packages; }
+
+# The tests of every module with the tags $1, and the checks $2....
+run_modules() {
+    local module
+    build
+    enqueue_checks "${@:2}"
+    for module in $(modules); do
+        enqueue test_module "$module" "$module" "$1"
+    done
+    run_queue
+}
+
+run_quick() { run_modules "$quick_tests" portal; }
+
+run_usual() { run_modules "$usual_tests" demo portal; }
+
+prepare_integration() {
+    build
+    enqueue_checks programs quick-starts
+    run_queue
+}
+
+# The slowest parts take turns in CI, by the commit's hash. The kills and the cluster's faults run in every turn.
+turns=3
+slow_clients=(ClusterInstallTest GeneratedClientsTest GreedyUsersTest SchemathesisTest TutorialsTest)
+chart='dev.trimtab.fixtures.chart.*'
+
+# Whether the part $2, whose turn is $1, runs. Without --turn, all do.
+has_turn() {
+    [[ -n $turn && $1 -ne $turn ]] || return 0
+    printf 'This is turn %d of %d. Left to turn %d: %s.\n' "$turn" "$turns" "$1" "$2"
+    return 1
+}
+
+# What --all adds to the usual run.
+run_rest() {
+    local module apart
+    prepare_integration
+    ! has_turn 1 'the browser' || enqueue_checks browser
+    ! has_turn 2 'the packaging' || enqueue check_packages
+    if has_turn 3 'the chart and the slowest clients'; then
+        enqueue test_module 'slowest clients' test/conformance "$other_tests" "${slow_clients[@]}"
+        enqueue test_module chart test/fixtures "$other_tests" "$chart"
+    fi
+    enqueue test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
+    apart=(ClusterFaultsTest "${slow_clients[@]}" "$chart")
+    for module in $(modules_with '@Needs|@Tag\("(integration|corpora)"\)'); do
+        enqueue test_module "$module, integration" "$module" "$other_tests" "${apart[@]/#/!}"
+    done
+    enqueue_checks "${lint_checks[@]}" "${product_checks[@]}"
+    run_queue
+    run_check example-adapter # it runs Maven on the modules' folders, so never beside their tests
+    run_check conformance-table
+}

@@ -1,0 +1,40 @@
+package dev.trimtab.testing.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/**
+ * Runs the tests of the module in the current folder: {@code Main RESULTS TAGS [PATTERN...]}.
+ *
+ * <p>RESULTS is the file for {@link Results}, TAGS a tag expression of JUnit, and the patterns are a {@link Selection}. Only failures go
+ * to the standard output. What the tests print goes to the standard error.
+ */
+public final class Main {
+    private Main() {}
+
+    public static void main(String[] arguments) throws IOException {
+        PrintStream terminal = System.out;
+        System.setOut(System.err);
+        var selection = new Selection(List.of(arguments).subList(2, arguments.length));
+        LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(Path.of("target/test-classes"))))
+                .filters(selection.classes(), selection.methods(), TagFilter.includeTags(arguments[1]))
+                .build();
+        var failures = new Failures(terminal, System.getProperty("trimtab.repeat", "./trimtab test"));
+        try (var file = new PrintStream(arguments[0], UTF_8);
+                var session = LauncherFactory.openSession()) {
+            session.getLauncher().execute(request, new Results(file), failures);
+        }
+        System.exit(0); // a test may have left threads
+    }
+}
