@@ -126,11 +126,9 @@ check_install() {
     touch "$prefix/lib/trimtab/data.key"
     ! "$home/trimtab" install "$prefix" 2>/dev/null || fail "install deleted a user's file"
     rm "$prefix/lib/trimtab/data.key"
-    if [ -n "${THOROUGH:-}" ]; then # each installation takes minutes
-        touch "$prefix/lib/trimtab/app/lib/outdated.jar"
-        "$home/trimtab" install "$prefix"
-        [ ! -e "$prefix/lib/trimtab/app/lib/outdated.jar" ] || fail 'a jar of the earlier installation is left'
-    fi
+    touch "$prefix/lib/trimtab/app/lib/outdated.jar"
+    "$home/trimtab" install "$prefix"
+    [ ! -e "$prefix/lib/trimtab/app/lib/outdated.jar" ] || fail 'a jar of the earlier installation is left'
     check_programs "$prefix/bin/trimtab" "$prefix/lib/trimtab" --stage phone # the archive has the same files
     echo 'the installation works'
 }
