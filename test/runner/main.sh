@@ -73,7 +73,6 @@ parse_test_arguments() {
 }
 
 run_thorough() {
-    local name
     export THOROUGH=1
     java_options=(-Dtrimtab.scale=1 -Djunit.jupiter.execution.timeout.default=1d "${java_options[@]}")
     if [ ${#names[@]} -gt 0 ]; then
