@@ -85,6 +85,7 @@ run_thorough() {
 
 run_tests() {
     set +e # a failed check does not stop the others
+    trap 'exit 130' INT
     cd "$home" || exit
     parse_test_arguments "$@"
     require_names "${names[@]}"

@@ -8,6 +8,7 @@ enqueue() { queue+=("$(printf '%q ' "$@")"); }
 # Runs each command that no other worker has claimed in the folder $1.
 work() {
     local index
+    trap 'exit 130' INT # a JVM handles Ctrl-C and exits, after which Bash would go on
     for index in "${!queue[@]}"; do
         ! mkdir "$1/$index" 2>/dev/null || eval "${queue[index]}"
     done
