@@ -2,6 +2,7 @@ package dev.trimtab.cli.target;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.common.DeviceAddress;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Parameters;
                         + " target is added first.")
 public final class ImportCommand implements Callable<Integer> {
     private static final int TRIES = 15;
+    private static final String WAITING = "pending|unreachable";
     /** An import takes as long as the backend is large. {@link ImportProgress} finds a server that has stopped answering. */
     private static final Duration UNLIMITED = Duration.ofDays(365);
 
@@ -121,29 +123,52 @@ public final class ImportCommand implements Callable<Integer> {
                 lines.addAll(left(found));
                 return lines;
             });
-            return waits && answer.has("transaction")
+            return waits
                     ? awaitBackends(api, progress, answer.path("transaction").asLong())
                     : ExitCode.OK;
         }
     }
 
+    /** @param transaction 0 if the import has changed nothing */
     private int awaitBackends(ApiClient api, ImportProgress progress, long transaction) throws InterruptedException {
-        JsonNode targets = progress.during(() -> {
-            while (true) {
-                JsonNode now = api.send(ApiRequest.get("/api/v1/transactions/" + transaction))
-                        .body()
-                        .path("targets");
-                if (now.valueStream()
-                        .noneMatch(one -> one.path("status").asText().matches("pending|unreachable"))) {
-                    return now;
-                }
-                TimeUnit.SECONDS.sleep(1);
-            }
-        });
+        JsonNode targets =
+                transaction == 0 ? MissingNode.getInstance() : progress.during(() -> results(api, transaction));
+        JsonNode state = progress.during(() -> settledState(api));
+        if (state.path("sync").asText().equals("refused")) {
+            terminal.err().println(target + ": refused: " + Plain.of(state.path("last-error")));
+            return ExitCode.REFUSED;
+        }
         targets.forEach(one -> terminal.err().println(ChangeText.target(one)));
         return targets.valueStream().anyMatch(one -> one.path("status").asText().equals("refused"))
                 ? ExitCode.REFUSED
                 : ExitCode.OK;
+    }
+
+    private static JsonNode results(ApiClient api, long transaction) throws InterruptedException {
+        while (true) {
+            JsonNode now = api.send(ApiRequest.get("/api/v1/transactions/" + transaction))
+                    .body()
+                    .path("targets");
+            if (now.valueStream().noneMatch(one -> one.path("status").asText().matches(WAITING))) {
+                return now;
+            }
+            TimeUnit.SECONDS.sleep(1);
+        }
+    }
+
+    /** After an import, a backend is sent again what it has refused. A refusal counts at the second poll, since states are published with a delay. */
+    private JsonNode settledState(ApiClient api) throws InterruptedException {
+        String last = "";
+        while (true) {
+            JsonNode state =
+                    api.send(ApiRequest.get(ResourceUrls.target(target))).body().path("state");
+            String sync = state.path("sync").asText();
+            if (sync.equals("refused") ? sync.equals(last) : !sync.matches(WAITING)) {
+                return state;
+            }
+            last = sync;
+            TimeUnit.SECONDS.sleep(1);
+        }
     }
 
     private ObjectNode settings() {

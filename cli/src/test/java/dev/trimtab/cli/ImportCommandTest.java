@@ -1,0 +1,45 @@
+package dev.trimtab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.cli.common.ExitCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ImportCommandTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"transaction": 7, "changed": true} | refused | edge: refused: prefix 10.0.0.0/8 exists
+            {"changed": false}                  | refused | edge: refused: prefix 10.0.0.0/8 exists
+            {"transaction": 7, "changed": true} | in-sync | edge: revision 3, applied
+            """)
+    void waitingSaysAppliedOnlyIfNoEarlierChangeIsStillRefused(String answer, String sync, String said)
+            throws IOException {
+        try (var server = new ScriptedServer()) {
+            server.answer("POST /api/v1/login", 200, "{\"token\": \"secret\", \"expires\": \"2026-11-21T10:00:00Z\"}")
+                    .answer("GET /api/v1/targets/edge/import", 200, "{}")
+                    .answer("POST /api/v1/targets/edge/import", 200, answer)
+                    .answer(
+                            "GET /api/v1/transactions/7",
+                            200,
+                            "{\"targets\": [{\"target\": \"edge\", \"revision\": 3, \"status\": \"applied\"}]}")
+                    .answer(
+                            "GET /api/v1/targets/edge",
+                            200,
+                            "{\"state\": {\"sync\": \"" + sync + "\", \"last-error\": \"prefix 10.0.0.0/8 exists\"}}");
+            var place = new CommandRun.Place(folder);
+            place.withInput("pass\n").run("login", "--user", "admin", "--server", server.url());
+
+            CommandRun run = place.run("import", "edge", "--wait");
+
+            assertThat(run.err().lines()).containsExactly(said);
+            assertThat(run.code()).isEqualTo(sync.equals("refused") ? ExitCode.REFUSED : ExitCode.OK);
+        }
+    }
+}
