@@ -94,7 +94,8 @@ export class ActionDialog {
 
 /** Some problems speak of configurations and of the history, and a call has neither. */
 function ofCall(error: unknown): never {
-  const { status, type, title, message, violations } = Problem.from(error);
+  const { status, type, title, message, violations, approval } = Problem.from(error);
+  if (approval) throw new Problem(status, { title: 'The call waits for approval', detail: message, approval });
   if (type === 'invalid') throw new Problem(status, { title: 'The input does not fit the model', violations });
   if (type === 'unreachable')
     throw new Problem(status, { title, detail: 'The action may have been carried out. Check that before you try again.' });

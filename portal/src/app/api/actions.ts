@@ -27,12 +27,13 @@ export class Actions {
       .map(({ name, path, input, output }) => ({ target, name, path, input: input as Schema, output: output as Schema }));
   }
 
-  /** Answers with the output. */
+  /** Answers with the output. A call that needs a second person becomes a request, which its problem names. */
   async call(target: string, path: string, input: object): Promise<Record<string, unknown>> {
     return (
       await this.http.send<Record<string, unknown>>('POST', url('/api/v1/targets/{target}/actions', { target }), {
         query: { path },
         body: input,
+        headers: { Prefer: 'request-approval' },
       })
     ).body;
   }

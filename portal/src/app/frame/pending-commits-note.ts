@@ -43,10 +43,16 @@ const DAY_SECONDS = 86_400;
             } @else {
               A commit
             }
-            by {{ commit.principal }} waits for confirmation, and locks {{ commit.targets.join(', ') }}.
+            @if (commit.locks === false) {
+              by {{ commit.principal }} was not confirmed, and is still in {{ commit.targets.join(', ') }}.
+            } @else {
+              by {{ commit.principal }} waits for confirmation, and locks {{ commit.targets.join(', ') }}.
+            }
           </span>
           @if (commit['may-decide']) {
-            <button type="button" class="button" [disabled]="attempt.isBusy()" (click)="extend(commit)">10 more minutes</button>
+            @if (commit.locks !== false) {
+              <button type="button" class="button" [disabled]="attempt.isBusy()" (click)="extend(commit)">10 more minutes</button>
+            }
             <button type="button" class="button danger" [disabled]="attempt.isBusy()" (click)="cancel(commit)">Undo now</button>
             <button type="button" class="button main" [disabled]="attempt.isBusy()" (click)="confirm(commit)">Confirm</button>
           }

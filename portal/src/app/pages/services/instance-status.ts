@@ -5,6 +5,7 @@ import { SYNC_WORDS } from '../../ui/sync';
 const WORDS: Record<string, { tone: Tone; text: string } | undefined> = {
   ...SYNC_WORDS,
   'no-backend': SYNC_WORDS.none,
+  outdated: { tone: 'waiting', text: 'outdated' },
   overridden: { tone: 'waiting', text: 'overridden' },
   overruled: { tone: 'waiting', text: 'overruled' },
 };

@@ -71,6 +71,11 @@ public final class CallCommand implements Callable<Integer> {
     @Option(names = "--list", description = "calls nothing, and lists the actions of the node at PATH")
     private boolean list;
 
+    @Option(
+            names = "--request-approval",
+            description = "if the call needs a second person, asks for that approval; see 'approvals'")
+    private boolean requestsApproval;
+
     @Mixin
     private final OutputOptions output;
 
@@ -92,9 +97,9 @@ public final class CallCommand implements Callable<Integer> {
                         api.send(ApiRequest.get(url).query("path", path.text())).body();
                 output.print(actions, () -> lines(actions));
             } else {
-                JsonNode answer = api.send(new ApiRequest("POST", url)
-                                .query("path", path.text())
-                                .body(input(api)))
+                ApiRequest request =
+                        new ApiRequest("POST", url).query("path", path.text()).body(input(api));
+                JsonNode answer = api.send(requestsApproval ? request.header("Prefer", "request-approval") : request)
                         .body();
                 output.print(answer, () -> answer.isEmpty() ? List.of("done") : Outline.lines(answer));
             }

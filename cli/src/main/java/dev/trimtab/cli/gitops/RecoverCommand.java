@@ -62,6 +62,11 @@ public final class RecoverCommand implements Callable<Integer> {
             description = "accounts that the server has already get the restored bindings that name them")
     private boolean inheritBindings;
 
+    @Option(
+            names = "--allocate-again",
+            description = "service instances get new values for the allocated leaves that their files lack")
+    private boolean allocatesAgain;
+
     public RecoverCommand(Terminal terminal) {
         this.terminal = terminal;
         server = new ServerOptions(terminal);
@@ -77,6 +82,9 @@ public final class RecoverCommand implements Callable<Integer> {
                 .put("credentials", credentials);
         if (inheritBindings) {
             body.put("inheritBindings", true);
+        }
+        if (allocatesAgain) {
+            body.put("allocateAgain", true);
         }
         if (key != null) {
             body.put("sealingKey", terminal.text(key));

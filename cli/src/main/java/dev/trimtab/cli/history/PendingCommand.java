@@ -65,7 +65,12 @@ public final class PendingCommand implements Callable<Integer> {
                             Plain.of(commit.path("transaction")),
                             Plain.of(commit.path("principal")),
                             ChangeText.deadline(commit),
-                            commit.path("targets").valueStream().map(Plain::of).collect(Collectors.joining(", ")),
+                            commit.path("locks").asBoolean(true)
+                                    ? commit.path("targets")
+                                            .valueStream()
+                                            .map(Plain::of)
+                                            .collect(Collectors.joining(", "))
+                                    : "nothing",
                             Plain.of(commit.path("problem")))));
             output.print(
                     document,

@@ -39,6 +39,7 @@ public final class ServicesCommand implements Callable<Integer> {
                 .addSubcommand(ShowCommand.of(terminal, Names.SERVICES, "service", "NAME"))
                 .addSubcommand(new ServicesAddCommand(terminal))
                 .addSubcommand(new ServicesRemoveCommand(terminal))
+                .addSubcommand(new ServicesRedeployCommand(terminal))
                 .addSubcommand(new ServicesOfferCommand(terminal))
                 .addSubcommand(new ServicesInstancesCommand(terminal))
                 .addSubcommand(new InstanceAction.Adopt(terminal))

@@ -52,6 +52,11 @@ final class SimsEraseCommand implements Callable<Integer> {
             description = "does not ask; needed in a script")
     private boolean yes;
 
+    @Option(
+            names = "--request-approval",
+            description = "if the erasure needs a second person, asks for that approval; see 'approvals'")
+    private boolean requestsApproval;
+
     @Mixin
     private final OutputOptions output;
 
@@ -88,7 +93,8 @@ final class SimsEraseCommand implements Callable<Integer> {
                 .body(input);
         for (int tries = 1; ; tries++) {
             try {
-                return api.send(request).body();
+                return api.send(requestsApproval ? request.header("Prefer", "request-approval") : request)
+                        .body();
             } catch (RefusedException e) {
                 if (e.problem().status() != 504 || tries == TRIES) {
                     throw e;

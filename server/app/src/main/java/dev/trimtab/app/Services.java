@@ -4,7 +4,6 @@ import dev.trimtab.api.audit.AuditBackup;
 import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.feature.Features;
-import dev.trimtab.api.identity.Account;
 import dev.trimtab.api.identity.CredentialVerifier;
 import dev.trimtab.api.identity.Identities;
 import dev.trimtab.api.identity.Tokens;
@@ -43,15 +42,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** What only the leader runs, on top of its {@link Standby}: the services that answer requests, and the controllers that act. */
 final class Services implements AutoCloseable {
     /** Who makes what devices have the configuration, where a target's settings say so. */
-    private static final Principal BACKENDS =
-            new Principal("backends", Set.of(Account.ADMINISTRATOR), "configuration").as(Source.SERVER);
+    private static final Principal BACKENDS = Principal.ofServer("backends", Source.SERVER);
 
     private final CloseStack parts = new CloseStack();
     private final Clock clock = Clock.systemUTC();

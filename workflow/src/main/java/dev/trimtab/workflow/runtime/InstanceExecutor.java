@@ -288,7 +288,7 @@ final class InstanceExecutor {
     }
 
     /** That the call is begun is stored first, so that nobody makes it again after a crash. */
-    private State action(Effect.Call call) throws ProblemException {
+    private @Nullable State action(Effect.Call call) throws ProblemException {
         ActionStep step = ActionStep.of(call);
         State idle = Engine.remember(state, ActionStep.memo(false), "");
         state = idle;
@@ -305,6 +305,11 @@ final class InstanceExecutor {
             if (e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.Throttled) {
                 save(); // nothing was done, so it is tried again
                 throw e;
+            }
+            if (e.failure() instanceof Failure.ApprovalRequired required
+                    && !required.request().isEmpty()) {
+                save();
+                return sleep(now().plus(required.retryAfter()));
             }
             throw new ProblemException(Problems.of(e.failure()));
         }

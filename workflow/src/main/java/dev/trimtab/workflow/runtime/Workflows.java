@@ -13,6 +13,7 @@ import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.LogConsumer;
 import dev.trimtab.core.controller.Periodic;
 import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.erasure.SecretHolder;
 import dev.trimtab.core.history.History;
 import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.plugin.Plugins;
@@ -118,6 +119,10 @@ public final class Workflows implements AutoCloseable {
             Library library) {
         var check = new DefinitionCheck(new Instances(store), models, targets, new Rights(authorizer), library);
         return DefinitionCheck.beside(plugins, models, check);
+    }
+
+    public SecretHolder secretHolder() {
+        return new InstanceErasure(instances);
     }
 
     /** Sends requests within the allow-list of workflows; for functions. */

@@ -78,7 +78,7 @@ public final class Platform {
         var services = new ChangeRequests.Services(
                 store, targets, base.models(), base.authorizer(), base.transactions(), changeSets, base.clock());
         changeRequests = new ChangeRequests(services);
-        erasures = new Erasures(store, services, changeRequests);
+
         workflows = new Workflows(
                 new WorkflowServices(
                         store,
@@ -92,6 +92,7 @@ public final class Platform {
                         actions),
                 base.models(),
                 base.authorizer());
+        erasures = new Erasures(store, services, changeRequests, ownership, workflows.secretHolder());
     }
 
     /** For the one feature that has such work. */

@@ -1047,6 +1047,7 @@ paths:
       description: The path is that of the node, and then the name of the action. Each request is carried out, so do not repeat it blindly.
       parameters:
         - {$ref: '#/components/parameters/required-path'}
+        - {name: Prefer, in: header, description: 'With request-approval, a call that needs a second person is kept as a request for approval.', schema: {type: string}}
       requestBody:
         description: The members of the input; at most 256 KiB.
         content: *any
@@ -3401,7 +3402,7 @@ components:
               mayWrite: {type: boolean}
     ServiceStatus:
       type: string
-      enum: [no-backend, in-sync, not-verified, overruled, overridden, pending, drifted, unreachable, refused, suspended, detached]
+      enum: [no-backend, in-sync, not-verified, overruled, overridden, outdated, pending, drifted, unreachable, refused, suspended, detached]
     ServiceInstance:
       type: object
       required: [target, path, mode, status, values, targets]
@@ -3793,6 +3794,7 @@ components:
         credentials: {type: string}
         sealingKey: {type: string}
         inheritBindings: {type: boolean, description: Whether accounts that the server has get the restored bindings that name them.}
+        allocateAgain: {type: boolean, description: Whether service instances get new values for the allocated leaves that their files lack. Without it such files are refused.}
     Recovery:
       type: object
       required: [commit, transaction, targets, rollouts]
@@ -4042,6 +4044,7 @@ components:
         status: {type: string, enum: [waiting, approved, rejected, outdated, expired, committed], description: It is outdated when its change set was edited or discarded.}
         author: {type: string}
         committer: {type: string, enum: [author, reviewer], description: "The author after the approval; or, for a loop's proposal, a reviewer in their own name."}
+        call: {type: boolean, description: 'Whether it is for the call of an action. The difference is then the action with its input.'}
         byPerson: {type: boolean, description: 'False for a service account, a workflow or Git. Then two people have to approve.'}
         comment: {type: string}
         created: {type: string, format: date-time}

@@ -13,4 +13,14 @@ public interface ActionHandler {
      * @throws dev.trimtab.engine.failure.FailureException to refuse; the caller is told that failure
      */
     @Nullable JsonNode call(ActionCall call);
+
+    /** Whether this input asks only what the action would do. Such a call needs no approval. */
+    default boolean isDryRun(ActionCall call) {
+        return false;
+    }
+
+    /** Whether a call that has failed halfway may be made again. Its approval then still counts. */
+    default boolean isIdempotent() {
+        return false;
+    }
 }

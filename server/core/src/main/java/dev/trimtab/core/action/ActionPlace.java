@@ -1,5 +1,7 @@
 package dev.trimtab.core.action;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.read.VisibleTarget;
@@ -132,6 +134,11 @@ record ActionPlace(VisibleTarget visible, Instance node, SchemaAction action) {
         } catch (IOException e) {
             throw new UncheckedIOException("reading from memory", e);
         }
+    }
+
+    /** The valid input, as an approver sees it. */
+    String maskedInput(Value.Json json) {
+        return new String(checked(action.input(), json, visible.view(), false, Visibility.MASKED), UTF_8);
     }
 
     private void requireNone(List<Violation> violations) {

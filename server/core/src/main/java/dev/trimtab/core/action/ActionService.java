@@ -2,6 +2,7 @@ package dev.trimtab.core.action;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.admission.AdmissionChain;
+import dev.trimtab.core.admission.Call;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.audit.Audit;
 import dev.trimtab.core.audit.AuditEvent;
@@ -97,9 +98,20 @@ public final class ActionService {
      * @throws FailureException with {@code Unsupported} if nobody implements the action, and with what its handler says
      */
     public byte[] call(Principal principal, TargetId target, Path path, Value.Json input, boolean strict) {
+        return call(principal, target, path, input, strict, false);
+    }
+
+    /** The same, asking for an approval if the call needs one and {@code requestsApproval} is set. The refusal then names the request. */
+    public byte[] call(
+            Principal principal,
+            TargetId target,
+            Path path,
+            Value.Json input,
+            boolean strict,
+            boolean requestsApproval) {
         Outcome outcome = Outcome.FAILED;
         try {
-            byte[] output = run(principal, allowed(principal, target, path), input, strict);
+            byte[] output = run(principal, allowed(principal, target, path), input, strict, requestsApproval);
             outcome = Outcome.DONE;
             return output;
         } catch (FailureException e) {
@@ -129,7 +141,8 @@ public final class ActionService {
         return place;
     }
 
-    private byte[] run(Principal principal, ActionPlace place, Value.Json input, boolean strict) {
+    private byte[] run(
+            Principal principal, ActionPlace place, Value.Json input, boolean strict, boolean requestsApproval) {
         SchemaAction action = place.action();
         ActionHandler handler = actions.find(place.target(), action)
                 .orElseThrow(() -> new Failure.Unsupported("nothing implements action " + action.path() + " of target "
@@ -139,13 +152,38 @@ public final class ActionService {
             throw new Failure.Malformed(place.path(), "the input has more than " + INPUT_BYTES_MAX + " bytes")
                     .asException();
         }
-        JsonNode valid = place.input(input.text().length == 0 ? new Value.Json(NOTHING, false) : input);
+        Value.Json given = input.text().length == 0 ? new Value.Json(NOTHING, false) : input;
+        JsonNode valid = place.input(given);
         place.rules(action.output()); // An output that cannot be checked is found before anything is done.
         var call =
                 new ActionCall(principal, place.target().target(), place.node().path(), action, valid);
-        JsonNode output = calls.run(handler, call);
+        Runnable refund = handler.isDryRun(call)
+                ? () -> {}
+                : admission.admit(new Call(
+                        principal,
+                        call.target(),
+                        place.target().model().id(),
+                        place.path(),
+                        valid.toString(),
+                        place.maskedInput(given),
+                        requestsApproval));
+        JsonNode output;
+        try {
+            output = calls.run(handler, call);
+        } catch (FailureException e) {
+            if (handler.isIdempotent() || didNothing(e.failure())) {
+                refund.run();
+            }
+            throw e;
+        }
         boolean isNone = output == null || output.isNull() || output.isMissingNode();
         return output(call, place, isNone ? NOTHING : String.valueOf(output).getBytes(StandardCharsets.UTF_8), strict);
+    }
+
+    private static boolean didNothing(Failure failure) {
+        return failure instanceof Failure.FailedPrecondition
+                || failure instanceof Failure.Unavailable
+                || failure instanceof Failure.Throttled;
     }
 
     private byte[] output(ActionCall call, ActionPlace place, byte[] json, boolean strict) {

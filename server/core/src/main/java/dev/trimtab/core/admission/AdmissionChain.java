@@ -127,4 +127,13 @@ public final class AdmissionChain {
             }
         }
     }
+
+    /** As {@link AdmissionCheck#admit}, for all checks. */
+    public Runnable admit(Call call) {
+        List<Runnable> refunds = checks.stream()
+                .filter(check -> check.place().appliesTo(call.principal().source()))
+                .map(check -> check.admit(call))
+                .toList();
+        return () -> refunds.forEach(Runnable::run);
+    }
 }

@@ -23,6 +23,11 @@ public interface AdmissionCheck {
     /** Refuses a command that changes no configuration by throwing a {@link FailureException}. */
     default void check(Control control) {}
 
+    /** Refuses a call that is about to be made by throwing a {@link FailureException}. Returns how to give back what the call has used up, if it is not made. */
+    default Runnable admit(Call call) {
+        return () -> {};
+    }
+
     /** Its rules that name nodes of models, in a configuration of {@code system}; null for an empty one. */
     default List<RulePaths> rules(@Nullable NormalizedNode system) {
         return List.of();

@@ -33,6 +33,11 @@ public record Principal(
         this(subject, groups, method, Origin.SERVER);
     }
 
+    /** A part of the server that acts with the rights of an administrator. */
+    public static Principal ofServer(String subject, Source source) {
+        return new Principal(subject, Set.of("administrator"), "configuration").as(source);
+    }
+
     /** The same, somewhere else. */
     public Principal from(Origin other) {
         return new Principal(subject, groups, method, other, source, referable);

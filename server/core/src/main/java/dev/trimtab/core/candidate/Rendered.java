@@ -16,6 +16,7 @@ import java.util.Set;
  * @param claims after the command
  * @param changed the claims that come, go or get other marks
  * @param requested the edits that the command itself asks for
+ * @param deferred how it changes what services want at overridden nodes, which they get when the override ends
  * @param overwritten the claims whose values the command changes or deletes by hand; it needs an override for each
  * @param transferred the nodes that go from people to services or back, by adopting and detaching
  * @param sharesBefore as a {@code TargetChange} has them
@@ -26,6 +27,7 @@ public record Rendered(
         Claims claims,
         List<Claim> changed,
         List<Edit> requested,
+        List<Edit> deferred,
         List<Claim> overwritten,
         List<NodeKey> transferred,
         Map<String, Boolean> sharesBefore,

@@ -109,6 +109,16 @@ public record ChangeRequest(
         return needs.isEmpty();
     }
 
+    /** Whether it is for the call of an action, and not for a change. */
+    public boolean callsAction() {
+        return digest.startsWith(Difference.CALL);
+    }
+
+    /** What messages call it. */
+    public String noun() {
+        return callsAction() ? "call" : "change";
+    }
+
     /** The targets of {@link #outputs} that one has to read to approve for a group. */
     public List<TargetId> outputsFor(String group) {
         return outputs.entrySet().stream()

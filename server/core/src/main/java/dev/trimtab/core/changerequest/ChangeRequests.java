@@ -9,7 +9,7 @@ import dev.trimtab.core.changerequest.RequestStore.Stored;
 import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.SecretEraser;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.VisibleChanges;
 import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.target.Models;
@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The changes that wait for reviewers, and what reviewers do with them. Thread-safe. See ADRs 79 and 88. */
@@ -77,7 +78,7 @@ public final class ChangeRequests {
     }
 
     /** Takes secrets out of all requests, also those that have ended, and gives the ids of those that had some. */
-    public List<String> erase(SecretEraser eraser, boolean dryRun) {
+    public List<String> erase(Function<Transaction, Optional<Transaction>> eraser, boolean dryRun) {
         return requests.erase(eraser, dryRun);
     }
 
@@ -133,6 +134,9 @@ public final class ChangeRequests {
     /** The difference, with secrets masked. Its author is not told whether a guess was right. */
     public Map<TargetId, TargetChange> changes(Principal principal, View view) {
         ChangeRequest request = view.request();
+        if (request.callsAction()) {
+            return requests.changes(request); // stored without secrets
+        }
         if (request.hasGuesses() && request.madeBy(principal)) {
             Draft draft = request.draft();
             return draft != null && view.status().isOpen()
@@ -151,7 +155,7 @@ public final class ChangeRequests {
 
     /** What a request that is still open would destroy now. */
     public List<DestructiveEffect> effects(Principal principal, View view) {
-        return view.status().isOpen()
+        return view.status().isOpen() && !view.request().callsAction()
                 ? services.transactions().effects(principal, requests.changes(view.request()))
                 : List.of();
     }

@@ -1,6 +1,8 @@
 package dev.trimtab.core.changerequest;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
+import dev.trimtab.core.admission.Call;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Principal;
@@ -53,16 +55,35 @@ public final class Filing {
             Map<TargetId, Set<String>> concerned) {
         var needed = new Referral(this, difference, rules, concerned, List.of());
         Command command = write.command();
-        String digest = needed.difference().digest();
-        return requests.ofApproval().stream()
-                .filter(one -> !command.dryRun()
-                        && one.status() == Status.APPROVED
-                        && one.request().madeBy(command.principal()))
-                .filter(one ->
-                        one.request().digest().equals(digest) && one.request().satisfies(needed.rules()))
+        return approvals(command.principal(), needed)
+                .filter(_ -> !command.dryRun())
                 .findFirst()
                 .<Verdict>map(one -> new Verdict.Allow(use(one, write)))
                 .orElseGet(() -> new Verdict.Divert(needed));
+    }
+
+    private Stream<Stored> approvals(Principal author, Referral needed) {
+        String digest = needed.difference().digest();
+        return requests.ofApproval().stream()
+                .filter(one -> one.status() == Status.APPROVED && one.request().madeBy(author))
+                .filter(one ->
+                        one.request().digest().equals(digest) && one.request().satisfies(needed.rules()));
+    }
+
+    /** Lets a call pass with an approval of exactly its action and input, and refuses any other. Returns how to give the approval back. */
+    public Runnable admit(Call call, SortedMap<String, Set<String>> rules) {
+        var needed = new Referral(this, Difference.of(call), rules, Map.of(call.target(), rules.keySet()), List.of());
+        for (Stored approval : approvals(call.principal(), needed).toList()) {
+            ChangeRequest unused = approval.request();
+            if (requests.replace(approval, unused.committedAt(services.clock().instant()))) {
+                return () -> requests.find(unused.id()).ifPresent(used -> requests.replace(used, unused));
+            }
+        }
+        String comment = Ascii.truncate("Call the action " + call.action(), ChangeRequests.COMMENT_MAX, "...");
+        throw call.requestsApproval()
+                ? Referral.waiting(file(call.principal(), comment, needed, null).request())
+                        .asException()
+                : refusal(call.principal(), comment, needed, false);
     }
 
     /**
@@ -169,6 +190,9 @@ public final class Filing {
                     command.operations().stream()
                             .filter(operation -> !(operation instanceof Operation.Require))
                             .toList());
+            if (command.isUndo()) {
+                services.transactions().commit(command.asDryRun()); // fails if an erasure has missed the change set
+            }
             View view = request(author, id, comment, true);
             Draft draft = view.request().draft();
             isUsed = draft != null && draft.id().equals(id);
@@ -237,8 +261,7 @@ public final class Filing {
     }
 
     /** Git and workflows cannot ask, so their request is made here. They send the change again until it is decided. */
-    FailureException refusal(Command command, Referral needed, boolean isWhole) {
-        Principal author = command.principal();
+    FailureException refusal(Principal author, String comment, Referral needed, boolean isWhole) {
         Optional<Stored> known = same(author, needed)
                 .filter(one -> one.status().isOpen() || one.status() == Status.REJECTED)
                 .findFirst();
@@ -257,7 +280,7 @@ public final class Filing {
             return refusal(needed, way(author, needed), "", Duration.ZERO);
         }
         try {
-            return refusal(needed, file(author, command.comment(), needed, null));
+            return refusal(needed, file(author, comment, needed, null));
         } catch (FailureException e) {
             return e.failure() instanceof Failure.FailedPrecondition(String why, var _)
                     ? refusal(needed, "it could not be requested: " + why, "", Duration.ZERO)
@@ -268,10 +291,13 @@ public final class Filing {
     private String way(Principal author, Referral needed) {
         String other = requests.ofApproval().stream()
                 .filter(one -> one.status() == Status.APPROVED && one.request().madeBy(author))
-                .filter(one -> isAbout(one.request(), needed))
+                .filter(one ->
+                        one.request().noun().equals(needed.difference().noun()) && isAbout(one.request(), needed))
                 .findFirst()
                 .map(one -> "request " + one.request().id()
-                        + " was approved for another difference, or the values or rules have changed since; ")
+                        + (one.request().callsAction()
+                                ? " was approved for another action or input; "
+                                : " was approved for another difference, or the values or rules have changed since; "))
                 .orElse("");
         return other
                 + "ask for it in the portal, with --request-approval, or with the REST header 'Prefer: request-approval'";
@@ -287,7 +313,8 @@ public final class Filing {
     /** Asks for the approval of all of a command of Git, also of its targets that need none. Gives what its author is told. */
     public Optional<Failure.ApprovalRequired> requestWhole(Command command) {
         return examine(command.principal(), command.operations())
-                .map(needed -> refusal(command, needed, true).failure())
+                .map(needed -> refusal(command.principal(), command.comment(), needed, true)
+                        .failure())
                 .filter(Failure.ApprovalRequired.class::isInstance)
                 .map(Failure.ApprovalRequired.class::cast);
     }
@@ -307,7 +334,10 @@ public final class Filing {
 
     private static FailureException refusal(Referral needed, String state, String request, Duration retryAfter) {
         return new Failure.ApprovalRequired(
-                        Referral.needs(needed.rules()) + "; " + state, needed.targets(), request, retryAfter)
+                        Referral.needs(needed.difference().noun(), needed.rules()) + "; " + state,
+                        needed.targets(),
+                        request,
+                        retryAfter)
                 .asException();
     }
 }

@@ -55,35 +55,37 @@ public record Referral(
 
     @Override
     public String describe() {
-        return rules.isEmpty() ? "the change waits for a reviewer, who commits it" : needs(rules);
+        return rules.isEmpty() ? "the change waits for a reviewer, who commits it" : needs(difference.noun(), rules);
     }
 
     @Override
     public FailureException carryOut(Command command) {
         return rules.isEmpty()
                 ? new Failure.Proposed(command.principal().subject(), filing.submit(command, operations)).asException()
-                : filing.refusal(command, this, false);
+                : filing.refusal(command.principal(), command.comment(), this, false);
     }
 
     /** What the author of a request is told in place of the change's result. */
     public static Failure waiting(ChangeRequest request) {
         return new Failure.ApprovalRequired(
-                needs(request.needs()) + "; " + waits(request),
+                needs(request.noun(), request.needs()) + "; " + waits(request),
                 request.targets().stream().map(TargetId::new).toList(),
                 request.id(),
                 Duration.ZERO);
     }
 
-    static String needs(Map<String, Set<String>> rules) {
+    static String needs(String noun, Map<String, Set<String>> rules) {
         return rules.entrySet().stream()
                 .map(rule -> String.join(" or ", new TreeSet<>(rule.getValue())) + " (rule " + rule.getKey() + ")")
-                .collect(Collectors.joining(" and by ", "the change needs approval by ", ""));
+                .collect(Collectors.joining(" and by ", "the " + noun + " needs approval by ", ""));
     }
 
     static String waits(ChangeRequest request) {
         return "it waits as request " + request.id()
                 + (request.draft() == null
-                        ? (request.isByPerson() ? "; send the same change again once it is approved" : "")
+                        ? (request.isByPerson()
+                                ? "; send the same " + request.noun() + " again once it is approved"
+                                : "")
                         : ", and 'trimtab approvals commit " + request.id() + "' makes it once it is approved");
     }
 }

@@ -20,7 +20,6 @@ import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.store.Base;
@@ -49,6 +48,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -152,12 +152,7 @@ final class RequestStore {
         }
         return differences
                 .get(request.id())
-                .map(bytes -> {
-                    Map<TargetId, Revision> revisions = new HashMap<>();
-                    request.targets().forEach(target -> revisions.put(new TargetId(target), Revision.NONE));
-                    return TransactionCodec.decode(new CommittedTransaction(0, Base.UNKNOWN, revisions, bytes))
-                            .targets();
-                })
+                .map(bytes -> decode(request, bytes).targets())
                 .orElse(Map.of());
     }
 
@@ -213,18 +208,26 @@ final class RequestStore {
         return request.satisfies(request.needs()) ? Status.APPROVED : Status.WAITING;
     }
 
-    /** Takes secrets out of the differences of all requests for approval, and gives the ids of those that had some. */
-    List<String> erase(SecretEraser eraser, boolean dryRun) {
+    private static Transaction decode(ChangeRequest request, byte[] difference) {
+        Map<TargetId, Revision> revisions = new HashMap<>();
+        request.targets().forEach(target -> revisions.put(new TargetId(target), Revision.NONE));
+        return TransactionCodec.decode(new CommittedTransaction(0, Base.UNKNOWN, revisions, difference));
+    }
+
+    /** Takes secrets out of the differences of all requests for approval, and gives the ids of those that had some. Those of calls have none. */
+    List<String> erase(Function<Transaction, Optional<Transaction>> eraser, boolean dryRun) {
         List<String> ids = new ArrayList<>();
         for (Table.Row<byte[]> row : differences.rows()) {
-            var difference =
-                    new CommittedTransaction(0, Base.UNKNOWN, Map.of(eraser.target(), Revision.NONE), row.value());
-            eraser.erase(difference).ifPresent(erased -> {
-                ids.add(row.id());
-                if (!dryRun) {
-                    store.change(List.of(row.replacement(erased.payload()))); // fails only if it was removed
-                }
-            });
+            requests.get(row.id())
+                    .filter(request -> !request.callsAction())
+                    .flatMap(request -> eraser.apply(decode(request, row.value())))
+                    .ifPresent(erased -> {
+                        ids.add(row.id());
+                        if (!dryRun) {
+                            store.change(List.of(
+                                    row.replacement(TransactionCodec.encode(erased)))); // fails only if it was removed
+                        }
+                    });
         }
         return ids;
     }

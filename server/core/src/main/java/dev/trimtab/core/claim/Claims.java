@@ -18,6 +18,7 @@ public final class Claims {
             TreePSet.<Claim>empty(),
             TreePMap.<ServiceInstance, Integer>empty(),
             TreePSet.<NodeKey>empty(),
+            TreePSet.<NodeKey>empty(),
             TreePSet.<NodeKey>empty());
 
     private static final ServiceInstance FIRST = new ServiceInstance("", TargetId.SYSTEM, "");
@@ -26,16 +27,19 @@ public final class Claims {
     private final TreePMap<ServiceInstance, Integer> counts;
     private final TreePSet<NodeKey> preset;
     private final TreePSet<NodeKey> overridden;
+    private final TreePSet<NodeKey> outdated;
 
     private Claims(
             TreePSet<Claim> claims,
             TreePMap<ServiceInstance, Integer> counts,
             TreePSet<NodeKey> preset,
-            TreePSet<NodeKey> overridden) {
+            TreePSet<NodeKey> overridden,
+            TreePSet<NodeKey> outdated) {
         this.claims = claims;
         this.counts = counts;
         this.preset = preset;
         this.overridden = overridden;
+        this.outdated = outdated;
     }
 
     public boolean isEmpty() {
@@ -137,12 +141,26 @@ public final class Claims {
         return overridden;
     }
 
+    /** The claimed nodes that nobody has changed, and that differ because an earlier release rendered them otherwise. */
+    public Set<NodeKey> outdated() {
+        return outdated;
+    }
+
+    /** Whether the target has what the deciding claim wants at a claimed node. */
+    public boolean isMet(NodeKey node) {
+        return !overridden.contains(node) && !outdated.contains(node);
+    }
+
     public Claims with(Claim claim) {
-        return claims.contains(claim) ? this : new Claims(claims.plus(claim), counted(claim, 1), preset, overridden);
+        return claims.contains(claim)
+                ? this
+                : new Claims(claims.plus(claim), counted(claim, 1), preset, overridden, outdated);
     }
 
     public Claims without(Claim claim) {
-        return claims.contains(claim) ? new Claims(claims.minus(claim), counted(claim, -1), preset, overridden) : this;
+        return claims.contains(claim)
+                ? new Claims(claims.minus(claim), counted(claim, -1), preset, overridden, outdated)
+                : this;
     }
 
     private TreePMap<ServiceInstance, Integer> counted(Claim claim, int more) {
@@ -154,12 +172,24 @@ public final class Claims {
     public Claims withPreset(NodeKey node, boolean isPreset) {
         return preset.contains(node) == isPreset
                 ? this
-                : new Claims(claims, counts, isPreset ? preset.plus(node) : preset.minus(node), overridden);
+                : new Claims(claims, counts, isPreset ? preset.plus(node) : preset.minus(node), overridden, outdated);
     }
 
     public Claims withOverridden(NodeKey node, boolean isOverridden) {
         return overridden.contains(node) == isOverridden
                 ? this
-                : new Claims(claims, counts, preset, isOverridden ? overridden.plus(node) : overridden.minus(node));
+                : new Claims(
+                        claims,
+                        counts,
+                        preset,
+                        isOverridden ? overridden.plus(node) : overridden.minus(node),
+                        outdated);
+    }
+
+    public Claims withOutdated(NodeKey node, boolean isOutdated) {
+        return outdated.contains(node) == isOutdated
+                ? this
+                : new Claims(
+                        claims, counts, preset, overridden, isOutdated ? outdated.plus(node) : outdated.minus(node));
     }
 }

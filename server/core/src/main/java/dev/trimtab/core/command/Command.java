@@ -42,6 +42,10 @@ public record Command(
         CLAIMED,
         /** Somebody asks for it, or has said what it consists of. */
         REQUESTED,
+        /** A recovery from Git. It allocates no value, because the backends still have the earlier ones. */
+        RECOVERY,
+        /** A recovery that allocates the values that the files lack. */
+        RECOVERY_WITH_ALLOCATION,
         /** The server takes back exactly one transaction, as was agreed when that was made.  */
         AUTOMATIC
     }
@@ -90,7 +94,11 @@ public record Command(
 
     /** A model's plugin is told so. */
     public boolean isUndo() {
-        return undo == Undo.REQUESTED || undo == Undo.AUTOMATIC;
+        return undo != Undo.NONE && undo != Undo.CLAIMED;
+    }
+
+    public boolean isRecovery() {
+        return undo == Undo.RECOVERY || undo == Undo.RECOVERY_WITH_ALLOCATION;
     }
 
     /** Adapters are told so. */

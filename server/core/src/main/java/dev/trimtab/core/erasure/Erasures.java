@@ -2,67 +2,86 @@ package dev.trimtab.core.erasure;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.changerequest.ChangeRequests;
 import dev.trimtab.core.changeset.ChangeSets;
-import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.ReverseHistory;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.history.SecretEraser;
+import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.core.ownership.SecretFlows;
+import dev.trimtab.core.southbound.diff.Nodes;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Erasure;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
-import dev.trimtab.core.transaction.ConfirmedCommits;
+import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.json.Mask;
-import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.SecretLeaves;
-import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
-/** Erases secrets that have left a configuration from its history, its drafts and all later backups. Thread-safe. See ADR 104. */
+/** Erases secrets that have left a configuration from its history, its drafts, the copies of services and all later backups. Thread-safe. See ADR 104. */
 public final class Erasures {
-
     private static final int ATTEMPTS = 10;
+    private static final Principal SERVER = Principal.ofServer("erasure", Source.SERVER);
 
     private final ConfigStore store;
     private final Targets targets;
     private final Models models;
     private final Authorizer authorizer;
-    private final ConfirmedCommits confirmedCommits;
+    private final TransactionService transactions;
     private final ChangeSets changeSets;
     private final ChangeRequests changeRequests;
+    private final Ownership ownership;
+    private final SecretHolder holder;
 
     /**
      * Where the secrets stood.
      *
      * @param transactions their indexes, the newest first
-     * @param drafts ids of change sets and change requests
+     * @param drafts the change sets, change requests and workflow instances that had them, in words
      * @param unread transactions in a model that is no longer served; what they have stays
+     * @param copies the other places that had them, in words for the principal
      */
-    public record Found(List<Long> transactions, List<String> drafts, List<Long> unread) {}
+    public record Found(List<Long> transactions, List<String> drafts, List<Long> unread, List<String> copies) {}
 
-    public Erasures(ConfigStore store, ChangeRequests.Services services, ChangeRequests changeRequests) {
+    public Erasures(
+            ConfigStore store,
+            ChangeRequests.Services services,
+            ChangeRequests changeRequests,
+            Ownership ownership,
+            SecretHolder holder) {
         this.store = store;
         this.targets = services.targets();
         this.models = services.models();
         this.authorizer = services.authorizer();
-        this.confirmedCommits = services.transactions().confirmedCommits();
+        this.transactions = services.transactions();
         this.changeSets = services.changeSets();
         this.changeRequests = changeRequests;
+        this.ownership = ownership;
+        this.holder = holder;
     }
 
     /** Refuses with {@code Denied} all but those who may change and undo everything in a target. */
@@ -77,40 +96,166 @@ public final class Erasures {
         }
     }
 
+    /** Refuses with {@code FailedPrecondition} while a service or Git could write secrets to these places again. */
+    public void requireNoOwner(Principal principal, TargetId target, List<Path> places) {
+        requireRight(principal, target);
+        TargetSnapshot present = targets.require(target).snapshot();
+        ownership.requireNoSecrets(principal, present, canonical(present, places));
+    }
+
     /** Finds what {@link #erase} would erase, once the secrets have left the configuration. */
     public Found find(Principal principal, TargetId target, List<Path> places) {
-        requireRight(principal, target);
-        return new Search(targets.require(target).snapshot(), places).found();
+        requireNoOwner(principal, target, places);
+        SecretSearch own = search(targets.require(target).snapshot(), places);
+        var finder = new SecretCopies(store, targets, models, own);
+        return found(principal, own, copies(own, finder), finder);
     }
 
     /**
-     * Erases the secrets at and below some places. They need not exist any more. After a failure, do it again.
+     * Erases the secrets at and below some places, and their copies. The places need not exist any more. After a failure, do it again.
      *
-     * @throws FailureException with {@code FailedPrecondition} while the configuration has one of them, a backend may still have one, or a
+     * @throws FailureException with {@code FailedPrecondition} while a configuration or an owner has one of them, a backend may still have one, or a
      *     commit waits for its confirmation
      */
     public synchronized Found erase(Principal principal, TargetId target, List<Path> places) {
-        requireRight(principal, target);
+        requireNoOwner(principal, target, places);
         TargetSnapshot present = targets.require(target).snapshot();
-        confirmedCommits.requireUnlocked(principal, target);
-        places.forEach(place -> requireGone(present, place));
-        var search = new Search(present, places);
-        requireNotHeld(target, search.gone);
-        Search left = search;
-        for (int attempt = 1; !erase(left, attempt == ATTEMPTS); attempt++) {
-            left = new Search(present, places);
-        }
-        return search.found();
+        transactions.confirmedCommits().requireUnlocked(principal, target);
+        firstSecret(present.model(), present.root(), canonical(present, places)).ifPresent(secret -> {
+            throw refusal(secret.instance().path() + " is still configured; delete it before it is erased");
+        });
+        SecretSearch own = search(present, places);
+        behind(own).ifPresent(backend -> {
+            throw refusal("backend " + backend + " has not applied revision " + own.gone
+                    + ", which removes the secrets, so it may still have them; erase again when the target is in sync");
+        });
+        var finder = new SecretCopies(store, targets, models, own);
+        List<SecretSearch> copies = copies(own, finder);
+        copies.forEach(copy -> requireErasable(principal, copy, finder));
+
+        Found found = found(principal, own, copies, finder);
+        // The copies go first, because only the original tells which values to look for.
+        holder.erase(finder::masked, false);
+        changeRequests.erase(finder::maskedDifference, false);
+        copies.forEach(this::erase);
+        erase(own);
+        copies.forEach(this::requireStillGone);
+        requireStillGone(own);
+        return found;
     }
 
-    /** Returns false if the store has not answered in time. It takes long to rewrite a large transaction. */
-    private boolean erase(Search search, boolean isLast) {
-        try {
-            for (Erasure erasure : search.erasures) {
-                var eraser = new SecretEraser(erasure);
-                drafts(eraser, false);
-                store.erase(eraser, search.transactions);
+    private static Set<Path> canonical(TargetSnapshot target, List<Path> places) {
+        return places.stream()
+                .map(place -> PathResolver.resolve(target.model(), place).path())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private SecretSearch search(TargetSnapshot present, List<Path> places) {
+        return new SecretSearch(
+                store,
+                models,
+                present.target(),
+                Set.of(present.model().id().name()),
+                canonical(present, places),
+                present.transaction());
+    }
+
+    private List<SecretSearch> copies(SecretSearch own, SecretCopies finder) {
+        SecretFlows flows = ownership.secretFlows(own.target);
+        flows.addAll(own.flows);
+        long last = transactions.shown();
+        return finder.find(flows).entrySet().stream()
+                .map(one -> new SecretSearch(
+                        store,
+                        models,
+                        one.getKey(),
+                        one.getValue().modelNames(),
+                        one.getValue().leaves(),
+                        last))
+                .toList();
+    }
+
+    /** The history of a leaf is erased as a whole, so it must not have another secret now. */
+    private void requireErasable(Principal principal, SecretSearch copy, SecretCopies finder) {
+        Optional<TargetSnapshot> present = targets.find(copy.target).map(TargetView::snapshot);
+        present.flatMap(snapshot -> firstSecret(snapshot.model(), snapshot.root(), copy.places))
+                .ifPresent(secret -> {
+                    throw refusal(
+                            describe(principal, copy.target, secret.instance().path())
+                                    + (finder.isCopy(secret)
+                                            ? " has a copy of the secrets; delete it, then erase again"
+                                            : " had a copy of the secrets, and has another secret now; delete that, erase again, and then set it again"));
+                });
+        String where = describe(principal, copy.target, copy.places.iterator().next());
+        if (new RevisionMarks(store, targets).isPending(copy.target)) {
+            throw refusal(
+                    where
+                            + " had a copy of the secrets, and a commit there waits for its confirmation; erase again when that is decided");
+        }
+        present.ifPresent(snapshot -> ownership.requireNoSecrets(principal, snapshot, copy.places));
+        if (behind(copy).isPresent()) {
+            throw refusal(
+                    where
+                            + " had a copy of the secrets, and its backend may still have it; erase again when that target is in sync");
+        }
+    }
+
+    private String describe(Principal principal, TargetId target, Path leaf) {
+        return authorizer.decide(principal, Action.READ, target).access(leaf) == PolicyDecision.Access.NONE
+                ? "a place that you may not see"
+                : leaf + " of target " + target;
+    }
+
+    private static Optional<Match> firstSecret(LoadedModel model, @Nullable NormalizedNode root, Set<Path> places) {
+        return places.stream()
+                .filter(place -> root != null && Nodes.isKnown(model, place))
+                .map(place -> PathResolver.logged(model, place))
+                .flatMap(at -> NormalizedNodes.findNode(root, at.id()).stream()
+                        .flatMap(node -> SecretLeaves.in(at, node).stream()))
+                .findFirst();
+    }
+
+    /** A backend that may still hold the secrets. What it holds is rebuilt from the history at a start; with masks, that could not be sent or compared. */
+    private Optional<BackendId> behind(SecretSearch search) {
+        Map<BackendId, Set<Revision>> held = store.held();
+        return targets.backends(search.target).stream()
+                .map(name -> new BackendId(search.target, name))
+                .filter(backend -> held.getOrDefault(backend, Set.of()).stream()
+                        .anyMatch(revision -> revision.compareTo(search.gone) < 0))
+                .findFirst();
+    }
+
+    /** An undo may have passed its guard just before the erasure. A dry run sees it even if it is not in the log yet. */
+    private void requireStillGone(SecretSearch search) {
+        Operation.Check isGone = (at, root, _) -> targets.find(search.target)
+                .flatMap(view -> firstSecret(view.model(), root, search.places))
+                .map(_ -> new Failure.FailedPrecondition(
+                        "the secrets were written again while they were being erased; erase again"));
+        if (targets.find(search.target).isPresent()) {
+            transactions.tryOut(new Command(
+                    SERVER,
+                    List.of(new Operation.Require(search.target, Path.ROOT, new Operation.Condition(0, isGone)))));
+        }
+    }
+
+    /** It takes long to rewrite a large transaction, so the store may not answer in time. */
+    private void erase(SecretSearch search) {
+        for (SecretEraser eraser : search.erasers) {
+            drafts(eraser, false);
+            List<Long> left = search.transactions;
+            for (int attempt = 1; !tryErase(eraser, left, attempt == ATTEMPTS); attempt++) {
+                left = left.stream()
+                        .filter(index ->
+                                store.transaction(index).flatMap(eraser::erase).isPresent())
+                        .toList();
             }
+            drafts(eraser, false); // an undo may have become a change request meanwhile
+        }
+    }
+
+    private boolean tryErase(SecretEraser eraser, List<Long> indexes, boolean isLast) {
+        try {
+            store.erase(eraser, indexes);
             return true;
         } catch (FailureException e) {
             if (isLast || !(e.failure() instanceof Failure.OutcomeUnknown)) {
@@ -120,106 +265,41 @@ public final class Erasures {
         }
     }
 
-    private static void requireGone(TargetSnapshot present, Path place) {
-        Instance at = PathResolver.resolve(present.model(), place);
-        present.read(at.id())
-                .flatMap(node -> SecretLeaves.in(at, node).stream().findFirst())
-                .ifPresent(secret -> {
-                    throw new Failure.FailedPrecondition(
-                                    secret.instance().path() + " is still configured; delete it before it is erased")
-                            .asException();
-                });
-    }
-
-    /** A configuration that a backend may hold is rebuilt from the history at a start. With masks, it could no longer be sent or compared. */
-    private void requireNotHeld(TargetId target, Revision gone) {
-        Set<String> backends = targets.backends(target);
-        store.held().forEach((backend, revisions) -> {
-            if (backend.target().equals(target)
-                    && backends.contains(backend.name())
-                    && revisions.stream().anyMatch(revision -> revision.compareTo(gone) < 0)) {
-                throw new Failure.FailedPrecondition(
-                                "backend " + backend + " has not applied revision " + gone
-                                        + ", which removes the secrets, so it may still have them; erase again when the target is in sync")
-                        .asException();
-            }
-        });
-    }
-
     private List<String> drafts(SecretEraser eraser, boolean dryRun) {
-        return Stream.concat(changeSets.erase(eraser, dryRun).stream(), changeRequests.erase(eraser, dryRun).stream())
+        return Stream.concat(
+                        changeSets.erase(eraser, dryRun).stream(), changeRequests.erase(eraser::erase, dryRun).stream())
                 .toList();
     }
 
-    /** One walk through the history of a target. */
-    private final class Search {
-
-        final List<Erasure> erasures;
-        final List<Long> transactions = new ArrayList<>();
-        private final List<Long> unread = new ArrayList<>();
-        private final List<String> drafts;
-
-        /** The revision since which the configuration has none of the secrets. */
-        Revision gone = Revision.NONE;
-
-        Search(TargetSnapshot present, List<Path> places) {
-            TargetId target = present.target();
-            List<Path> canonical = places.stream()
-                    .map(place -> PathResolver.resolve(present.model(), place).path())
-                    .toList();
-            erasures = models.all().stream()
-                    .map(ServedModel::model)
-                    .filter(model ->
-                            model.id().name().equals(present.model().id().name())
-                                    && model.root().hasSecrets())
-                    .map(model ->
-                            new Erasure(target, model.id(), canonical, masks(model.root()), present.transaction()))
-                    .toList();
-            List<SecretEraser> erasers =
-                    erasures.stream().map(SecretEraser::new).toList();
-            ReverseHistory.of(store, target, present.transaction() + 1).forEachRemaining(transaction -> {
-                TargetChange change =
-                        Objects.requireNonNull(transaction.targets().get(target));
-                if (erasers.stream()
-                        .anyMatch(eraser -> eraser.erase(transaction).isPresent())) {
-                    transactions.add(transaction.index());
-                    gone = transactions.size() == 1 ? change.revision() : gone;
-                } else if (models.find(change.model()).isEmpty()) {
-                    unread.add(transaction.index());
-                }
-            });
-            drafts = erasers.stream()
-                    .flatMap(eraser -> drafts(eraser, true).stream())
-                    .distinct()
-                    .toList();
-        }
-
-        Found found() {
-            return new Found(List.copyOf(transactions), drafts, List.copyOf(unread));
-        }
+    private Found found(Principal principal, SecretSearch own, List<SecretSearch> copies, SecretCopies finder) {
+        List<SecretSearch> all = Stream.concat(Stream.of(own), copies.stream()).toList();
+        Stream<String> drafts = Stream.concat(
+                        all.stream()
+                                .flatMap(search -> search.erasers.stream())
+                                .flatMap(eraser -> drafts(eraser, true).stream()),
+                        changeRequests.erase(finder::maskedDifference, true).stream())
+                .distinct()
+                .map(id -> "the change set or change request " + id);
+        return new Found(
+                all.stream()
+                        .flatMap(search -> search.transactions.stream())
+                        .distinct()
+                        .sorted(Comparator.reverseOrder())
+                        .toList(),
+                Stream.concat(drafts, holder.erase(finder::masked, true).stream())
+                        .toList(),
+                all.stream()
+                        .flatMap(search -> search.unread.stream())
+                        .distinct()
+                        .toList(),
+                copies.stream()
+                        .flatMap(copy -> copy.places.stream().map(leaf -> describe(principal, copy.target, leaf)))
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
-    private static Map<String, String> masks(SchemaNode root) {
-        Map<String, String> masks = new HashMap<>();
-        addMasks(root, "", masks);
-        return masks;
-    }
-
-    private static void addMasks(SchemaNode parent, String above, Map<String, String> masks) {
-        for (SchemaNode node : parent.children()) {
-            if (!node.config() || !node.hasSecrets()) {
-                continue;
-            }
-            parent.ambiguity(node.name()).ifPresent(reason -> {
-                throw new Failure.Unsupported("erasing secrets below a name that two modules have: " + reason)
-                        .asException();
-            });
-            String names = above + "/" + node.name();
-            switch (node.kind()) {
-                case CONTAINER, LIST -> addMasks(node, names, masks);
-                case LEAF_LIST -> masks.put(names, "[" + Mask.JSON + "]");
-                default -> masks.put(names, Mask.JSON);
-            }
-        }
+    private static FailureException refusal(String message) {
+        return new Failure.FailedPrecondition(message).asException();
     }
 }

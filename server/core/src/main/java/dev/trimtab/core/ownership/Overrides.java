@@ -35,8 +35,12 @@ public final class Overrides {
 
     private final InstantSource clock;
 
-    /** One override. */
-    public record Entry(TargetId target, Place place, String by, String reason, Instant until) {
+    /**
+     * One override.
+     *
+     * @param hasMarks false if 0.4.0 began it, which did not store the nodes that people changed under it
+     */
+    public record Entry(TargetId target, Place place, String by, String reason, Instant until, boolean hasMarks) {
         /** Whether it keeps a loop paused or a workflow disabled. No commit ends that: it may be older than the stop. */
         public boolean isPause() {
             return until.equals(NEVER) && !isRemoval();
@@ -57,29 +61,44 @@ public final class Overrides {
                     .put("until", until.toString());
         }
 
+        private ObjectNode stored() {
+            return json().put("marks", hasMarks);
+        }
+
         private static Entry of(JsonNode json) {
             return new Entry(
                     new TargetId(json.path("target").asText()),
                     new Place(Path.parse(json.path("path").asText())),
                     json.path("by").asText(),
                     json.path("reason").asText(),
-                    Instant.parse(json.path("until").asText()));
+                    Instant.parse(json.path("until").asText()),
+                    json.path("marks").asBoolean());
         }
     }
 
     Overrides(RecordStore store, InstantSource clock) {
         this.clock = clock;
-        this.timed = new Table<>(
-                        store,
-                        "git/overrides",
-                        Codec.<List<Entry>>json(
-                                all -> JsonNodeFactory.instance
-                                        .arrayNode()
-                                        .addAll(all.stream().map(Entry::json).toList()),
-                                (_, json) -> json.valueStream().map(Entry::of).toList()))
-                .cached(1);
-        this.stops = new Table<>(store, "git/stops/", Codec.<Entry>json(Entry::json, (_, json) -> Entry.of(json)))
+        this.timed = timed(store).cached(1);
+        this.stops = new Table<>(store, "git/stops/", Codec.<Entry>json(Entry::stored, (_, json) -> Entry.of(json)))
                 .cached(COUNT_MAX);
+    }
+
+    private static Table<List<Entry>> timed(RecordStore store) {
+        return new Table<>(
+                store,
+                "git/overrides",
+                Codec.json(
+                        all -> JsonNodeFactory.instance
+                                .arrayNode()
+                                .addAll(all.stream().map(Entry::stored).toList()),
+                        (_, json) -> json.valueStream().map(Entry::of).toList()));
+    }
+
+    /** The stored overrides of a target that have no {@linkplain Entry#hasMarks marks}, also those that have expired. */
+    public static List<Entry> withoutMarks(RecordStore store, TargetId target) {
+        return timed(store).get(Table.ONLY).orElse(List.of()).stream()
+                .filter(entry -> entry.target().equals(target) && !entry.hasMarks())
+                .toList();
     }
 
     /** Those that have not ended. */
@@ -111,7 +130,8 @@ public final class Overrides {
                         BINDINGS.covers(place.path())
                                 ? "an account was removed; this holds until a commit changes the place"
                                 : "stopped; this holds until it is ended here",
-                        NEVER));
+                        NEVER,
+                        true));
     }
 
     /** Removes the stops at or below places of {@code system}. */
@@ -142,9 +162,10 @@ public final class Overrides {
                             Path.ROOT, "an override lasts from a second to " + DURATION_MAX.toDays() + " days")
                     .asException();
         }
-        var entry = new Entry(
-                target, place, by, reason, clock.instant().plus(duration).truncatedTo(ChronoUnit.MILLIS));
         List<Entry> next = without(target, place);
+        boolean hasMarks = timed().stream().allMatch(earlier -> earlier.hasMarks() || next.contains(earlier));
+        var entry = new Entry(
+                target, place, by, reason, clock.instant().plus(duration).truncatedTo(ChronoUnit.MILLIS), hasMarks);
         if (next.size() >= COUNT_MAX) {
             throw new Failure.FailedPrecondition("there are " + COUNT_MAX + " overrides already").asException();
         }

@@ -7,9 +7,11 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -32,6 +34,14 @@ public interface OwnerSource {
     /** The leaves of a target that get a value from the server if they have none. */
     default List<Place> allocated(TargetId target) {
         return List.of();
+    }
+
+    /** Refuses with {@code FailedPrecondition} if it has a secret for one of these places or below, which it could write again. */
+    default void requireNoSecrets(Principal principal, TargetSnapshot target, Set<Path> places) {}
+
+    /** The targets between which and this one it copies secrets. */
+    default SecretFlows secretFlows(TargetId target) {
+        return new SecretFlows();
     }
 
     /** Objects to a change of its values that no override covers. It is called as {@link AdmissionCheck#check(Write)} is. */

@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The one place that knows who owns a value: people, Git, the environment, services or loops. Thread-safe. */
@@ -65,6 +66,17 @@ public final class Ownership {
         return sources.stream()
                 .flatMap(source -> source.allocated(target).stream())
                 .toList();
+    }
+
+    /** As {@link OwnerSource#requireNoSecrets}, for all owners. */
+    public void requireNoSecrets(Principal principal, TargetSnapshot target, Set<Path> places) {
+        sources.forEach(source -> source.requireNoSecrets(principal, target, places));
+    }
+
+    public SecretFlows secretFlows(TargetId target) {
+        var all = new SecretFlows();
+        sources.forEach(source -> all.addAll(source.secretFlows(target)));
+        return all;
     }
 
     /** Whether the backend decides a leaf, so that another value there is no drift. */

@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
 import dev.trimtab.core.controller.Supervisor;
@@ -33,6 +34,7 @@ import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.Jumps;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.model.Path;
@@ -43,6 +45,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +82,8 @@ final class BackendController implements Controller {
             Supervisor supervisor,
             InstantSource clock,
             int reportedLeavesMax,
-            ApplyObserver observer) {}
+            ApplyObserver observer,
+            Function<TargetSnapshot, Claims> claims) {}
 
     BackendController(TargetSettings settings, String name, TargetState state, Shared shared) {
         this.id = new BackendId(settings.target(), name);
@@ -219,7 +223,8 @@ final class BackendController implements Controller {
                 shared.marks(),
                 shared.log(),
                 shared.clock(),
-                shared.observer());
+                shared.observer(),
+                shared.claims());
         Backend backend = connect();
         var drift = new DriftWatch(context, backend, backlog, shared.adoption(), shared.environment());
         watch = drift;

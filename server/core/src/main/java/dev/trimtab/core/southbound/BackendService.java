@@ -11,6 +11,7 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
 import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -170,7 +171,7 @@ public final class BackendService {
         if (!visible.visibility().seesAllOf(Path.ROOT)) {
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
-        DeviceConfiguration found = backends.read(target, backend);
+        DeviceConfiguration found = read(visible, backend);
         return new ImportPreview(found.seen(visible.model(), visible.visibility()), found.foreign());
     }
 
@@ -181,8 +182,7 @@ public final class BackendService {
      */
     public void importing(
             Principal principal, TargetId target, String backend, boolean isDryRun, Consumer<Takeover> commit) {
-        requireChangeOfAll(principal, target);
-        DeviceConfiguration found = backends.read(target, backend);
+        DeviceConfiguration found = read(requireChangeOfAll(principal, target), backend);
         var value = new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true);
         Revision basis = found.basis();
         var change = new Takeover(
@@ -205,6 +205,12 @@ public final class BackendService {
             throw e;
         }
         backends.imported(target);
+    }
+
+    private DeviceConfiguration read(VisibleTarget target, String backend) {
+        TargetSnapshot present = target.view().snapshot();
+        return backends.read(present.target(), backend)
+                .beside(transactions.claims().of(present), present);
     }
 
     /** How far an import is, as a line for people; empty if the backend does not tell. For those who may import. */

@@ -1,6 +1,7 @@
 package dev.trimtab.core.southbound;
 
 import dev.trimtab.core.action.ActionHandler;
+import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.controller.Supervised;
@@ -88,6 +89,7 @@ public final class Southbound implements Backends, AutoCloseable {
 
     private volatile Supervisor supervisor = new Supervisor();
     private volatile ApplyObserver observer = ApplyObserver.NONE;
+    private volatile Function<TargetSnapshot, Claims> claims = _ -> Claims.NONE;
     private volatile boolean closed;
 
     /** The controllers of one target's backends. */
@@ -175,6 +177,7 @@ public final class Southbound implements Backends, AutoCloseable {
     public void serve(TransactionService transactions) {
         transactions.askForEffects(new BackendEffects(targets, this::backends));
         releases.awaitLogWith(transactions::awaitLog);
+        claims = transactions.claims()::of;
     }
 
     /** Says who makes transactions of what backends have; called before {@link #start}. */
@@ -420,7 +423,8 @@ public final class Southbound implements Backends, AutoCloseable {
                 supervisor,
                 clock,
                 reportedLeavesMax,
-                observer);
+                observer,
+                claims);
         List<BackendController> backends = settings.backends().keySet().stream()
                 .map(name -> new BackendController(settings, name, state, common))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -126,7 +127,10 @@ final class CommitLocks implements AdmissionCheck {
         long revision = part == null ? 0 : part.ground().nextRevision().value();
         String author = write.command().principal().subject();
         Instant deadline = write.time().plus(confirmation.within());
-        return new CommitRecord(confirmation.id(), author, write.time(), deadline, anchor, revision, wanted)
+        Set<TargetId> unchanged = Sets.difference(
+                wanted, Sets.union(write.parts().keySet(), write.modelChanges().keySet()));
+        return new CommitRecord(
+                        confirmation.id(), author, write.time(), deadline, anchor, revision, wanted, unchanged, null)
                 .creation(store);
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.history.ReverseHistory;
 import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
@@ -18,16 +19,21 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A commit that waits for its confirmation, as the store has it: one record, and a lock for each target that names it. They are written
- * with the transaction, and removed with the one that undoes it.
+ * with the transaction, and removed with the one that undoes it. If that undo fails, the record stays without its locks until somebody decides.
  *
  * @param begun when it was made; its deadline if an earlier release has made it
  * @param anchor the target after which the record is named; one that the commit changed, if it changed any
  * @param revision what the commit made of the anchor; 0 if it changed nothing
  * @param locked the targets that nobody else may change meanwhile
+ * @param unchanged those of them that it only names
+ * @param failed null unless its undo has failed
  */
 record CommitRecord(
         String id,
@@ -36,8 +42,13 @@ record CommitRecord(
         Instant deadline,
         TargetId anchor,
         long revision,
-        NavigableSet<TargetId> locked) {
+        NavigableSet<TargetId> locked,
+        Set<TargetId> unchanged,
+        @Nullable FailedUndo failed) {
     private static final Codec<CommitRecord> CODEC = Codec.json(CommitRecord::encode, CommitRecord::decode);
+
+    /** @param reason may name any target */
+    record FailedUndo(long transaction, String reason) {}
 
     /** A commit with the version of its record. */
     record Stored(CommitRecord commit, Table.Row<CommitRecord> row) {
@@ -48,20 +59,47 @@ record CommitRecord(
         /** Changes that remove it, unless somebody else has changed it first. */
         List<RecordChange> removal(RecordStore store) {
             List<RecordChange> changes = new ArrayList<>(List.of(row.removal()));
-            commit.locked.forEach(target ->
-                    locks(store).find(target.value()).map(Table.Row::removal).ifPresent(changes::add));
+            if (commit.failed == null) {
+                commit.locked.forEach(target -> locks(store)
+                        .find(target.value())
+                        .map(Table.Row::removal)
+                        .ifPresent(changes::add));
+            }
+            return changes;
+        }
+
+        /** Changes that end its locks. It takes the place of an earlier failed undo with the same anchor. */
+        List<RecordChange> failure(RecordStore store, FailedUndo undo) {
+            List<RecordChange> changes = removal(store);
+            changes.add(failedUndos(store).change(commit.anchor.value(), commit.with(commit.deadline, undo)));
             return changes;
         }
 
         RecordChange withDeadline(Instant other) {
-            var moved = new CommitRecord(
-                    commit.id, commit.author, commit.begun, other, commit.anchor, commit.revision, commit.locked);
-            return row.replacement(moved);
+            return row.replacement(commit.with(other, null));
         }
     }
 
+    private CommitRecord with(Instant until, @Nullable FailedUndo undo) {
+        return new CommitRecord(id, author, begun, until, anchor, revision, locked, unchanged, undo);
+    }
+
+    /** Whether it changes, adds or removes a target. */
+    boolean changes(TargetId target) {
+        return locked.contains(target) && !unchanged.contains(target);
+    }
+
+    /** Those that lock their targets. */
     static List<Stored> all(RecordStore store) {
         return commits(store).rows().stream().map(Stored::new).toList();
+    }
+
+    static List<Stored> failed(RecordStore store) {
+        return failedUndos(store).rows().stream().map(Stored::new).toList();
+    }
+
+    private static Table<CommitRecord> failedUndos(RecordStore store) {
+        return new Table<>(store, "failed-undos/", CODEC);
     }
 
     /** The commit that locks a target. */
@@ -91,6 +129,9 @@ record CommitRecord(
 
     /** Empty if the commit changed nothing. Its index is not known yet when the record is written. */
     Optional<Transaction> transaction(ConfigStore store) {
+        if (failed != null) {
+            return store.transaction(failed.transaction()).map(TransactionCodec::decode);
+        }
         for (var log = ReverseHistory.of(store, anchor, Long.MAX_VALUE); revision > 0 && log.hasNext(); ) {
             Transaction next = log.next();
             if (Objects.requireNonNull(next.targets().get(anchor)).revision().value() == revision) {
@@ -109,6 +150,10 @@ record CommitRecord(
                 .put("deadline", deadline.toString())
                 .put("revision", revision);
         locked.forEach(target -> json.withArrayProperty("locked").add(target.value()));
+        unchanged.stream().sorted().map(TargetId::value).forEach(json.putArray("unchanged")::add);
+        if (failed != null) {
+            json.putObject("failed").put("transaction", failed.transaction()).put("reason", failed.reason());
+        }
         return json;
     }
 
@@ -116,6 +161,14 @@ record CommitRecord(
         NavigableSet<TargetId> locked = new TreeSet<>();
         json.path("locked").forEach(name -> locked.add(new TargetId(name.asText())));
         Instant deadline = Instant.parse(json.path("deadline").asText());
+        // Earlier releases stored only whether it changed anything.
+        Set<TargetId> unchanged = json.path("revision").asLong() == 0 && !json.has("unchanged")
+                ? locked
+                : json.path("unchanged")
+                        .valueStream()
+                        .map(name -> new TargetId(name.asText()))
+                        .collect(Collectors.toSet());
+        JsonNode failed = json.path("failed");
         return new CommitRecord(
                 json.path("id").asText(),
                 json.path("author").asText(),
@@ -123,6 +176,12 @@ record CommitRecord(
                 deadline,
                 new TargetId(anchor),
                 json.path("revision").asLong(),
-                locked);
+                locked,
+                unchanged,
+                failed.isMissingNode()
+                        ? null
+                        : new FailedUndo(
+                                failed.path("transaction").asLong(),
+                                failed.path("reason").asText()));
     }
 }

@@ -1,5 +1,8 @@
 package dev.trimtab.core.transaction;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.base.Ascii;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.admission.Control.Kind;
 import dev.trimtab.core.audit.Audit;
@@ -42,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +57,12 @@ public final class ConfirmedCommits {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
+    /** How long an undo waits for what is unavailable, such as a model's plugin, before it counts as failed. */
+    private static final Duration RETRIES_MAX = Duration.ofMinutes(10);
+
+    private static final int REASON_MAX = 2000;
+    private static final String HIDDEN_REASON = "the undo is invalid; an administrator sees why";
+
     private final TransactionService transactions;
     private final ConfigStore store;
     private final Targets targets;
@@ -62,9 +72,9 @@ public final class ConfirmedCommits {
     private final CommitLocks locks;
 
     /** By the version of the commit's record. */
-    private final Map<Long, FailedUndo> failed = new ConcurrentHashMap<>();
+    private final Map<Long, Retry> retries = new ConcurrentHashMap<>();
 
-    private record FailedUndo(FailureException reason, Instant retry) {}
+    private record Retry(FailureException reason, Instant first, Instant next) {}
 
     ConfirmedCommits(
             TransactionService transactions,
@@ -102,11 +112,38 @@ public final class ConfirmedCommits {
 
     /** Those of which the principal may see a target, the nearest deadline first. */
     public List<PendingCommit> all(Principal principal) {
-        return CommitRecord.all(store).stream()
+        return undecided()
                 .map(stored -> seen(principal, stored))
                 .filter(pending -> !pending.targets().isEmpty())
                 .sorted(Comparator.comparing(PendingCommit::deadline))
                 .toList();
+    }
+
+    private Stream<Stored> undecided() {
+        return Stream.concat(CommitRecord.all(store).stream(), CommitRecord.failed(store).stream());
+    }
+
+    /** The commits that were not confirmed and could not be undone, whoever may see them. For alarms. */
+    public List<PendingCommit> failedUndos() {
+        return CommitRecord.failed(store).stream()
+                .map(Stored::commit)
+                .map(commit -> new PendingCommit(
+                        commit.id(),
+                        requireNonNull(commit.failed()).transaction(),
+                        commit.author(),
+                        commit.deadline(),
+                        List.copyOf(commit.locked()),
+                        false,
+                        "",
+                        false))
+                .toList();
+    }
+
+    /** A transaction has been rolled back. If its own undo had failed, that is settled. */
+    void undone(long index) {
+        CommitRecord.failed(store).stream()
+                .filter(stored -> requireNonNull(stored.commit().failed()).transaction() == index)
+                .forEach(stored -> store.change(stored.removal(store)));
     }
 
     /** Refuses with {@code FailedPrecondition} while a commit locks a target that the principal may see. */
@@ -131,6 +168,12 @@ public final class ConfirmedCommits {
     public PendingCommit extend(Principal principal, Confirmation wanted, @Nullable TargetId target) {
         Instant deadline = clock.instant().plus(wanted.within());
         decide(principal, Kind.EXTEND, wanted.id(), target, wanted.within(), stored -> {
+            if (stored.commit().failed() != null) {
+                throw new Failure.FailedPrecondition(
+                                "commit '" + wanted.id()
+                                        + "' could not be undone at its deadline, and locks nothing any more; confirm or cancel it")
+                        .asException();
+            }
             Instant latest = stored.commit().begun().plus(Confirmation.WITHIN_MAX);
             if (deadline.isAfter(latest)) {
                 throw new Failure.FailedPrecondition(
@@ -143,10 +186,14 @@ public final class ConfirmedCommits {
         return seen(principal, find(principal, wanted.id(), target));
     }
 
-    /** Undoes the change now. Fails as {@link #confirm} does, or as the undo does. */
+    /** Undoes the change now; after a failed undo, as an ordinary rollback. Fails as {@link #confirm} does, or as the undo does. */
     public CommitResult cancel(Principal principal, String id, @Nullable TargetId target) {
         try {
-            return undo(allowed(principal, Kind.CANCEL, id, target, Duration.ZERO), principal, "was cancelled");
+            Stored stored = allowed(principal, Kind.CANCEL, id, target, Duration.ZERO);
+            CommitRecord.FailedUndo failed = stored.commit().failed();
+            return failed == null
+                    ? undo(stored, principal, "was cancelled")
+                    : transactions.rollBack(principal, failed.transaction(), "", false);
         } catch (RecordChangedException _) {
             return cancel(principal, id, target);
         } catch (FailureException e) {
@@ -172,29 +219,25 @@ public final class ConfirmedCommits {
             @Nullable TargetId target,
             Duration within,
             Function<Stored, List<RecordChange>> changes) {
-        Stored stored;
-        do {
-            stored = allowed(principal, kind, id, target, within);
-            if (isOverdue(stored)) {
-                requireUndoRefused(stored);
+        while (true) {
+            Stored stored = allowed(principal, kind, id, target, within);
+            if (stored.commit().failed() == null && isOverdue(stored)) {
+                requireUndoFails(stored);
+            } else if (store.change(changes.apply(stored))) {
+                note(principal, kind, stored.commit(), Outcome.DONE);
+                return;
             }
-        } while (!store.change(changes.apply(stored)));
-        note(principal, kind, stored.commit(), Outcome.DONE);
+        }
     }
 
     /** An undo that only has to wait, for a model that is being loaded for example, does not make the deadline void. */
-    private void requireUndoRefused(Stored overdue) {
+    private void requireUndoFails(Stored overdue) {
         if (expire(overdue)) {
             throw new Failure.FailedPrecondition(
                             "commit '" + overdue.commit().id() + "' was not confirmed in time, and is undone")
                     .asException();
         }
-        FailedUndo last = failed.get(overdue.row().version());
-        if (last == null) {
-            return; // somebody else has decided on it, so the store refuses the caller's change
-        }
-        if (last.reason().failure() instanceof Failure.Unavailable
-                || last.reason().failure() instanceof Failure.OutcomeUnknown) {
+        if (retries.containsKey(overdue.row().version())) {
             throw new Failure.Unavailable(
                             "the undo of commit '" + overdue.commit().id() + "', whose deadline has passed,", RETRY)
                     .asException();
@@ -224,7 +267,7 @@ public final class ConfirmedCommits {
         }
     }
 
-    /** Whoever the lock of a commit without changes is in the way of may end it. To extend it takes more. */
+    /** A pending commit without changes can be cancelled by any writer that it blocks. To extend it takes more. */
     private boolean mayKeepLocked(Principal principal, CommitRecord commit) {
         return principal.subject().equals(commit.author())
                 || commit.locked().stream()
@@ -234,13 +277,19 @@ public final class ConfirmedCommits {
     }
 
     private Stored find(Principal principal, String id, @Nullable TargetId target) {
-        List<Stored> waiting = CommitRecord.all(store).stream()
+        List<Stored> waiting = undecided()
                 .filter(stored -> stored.commit().locked().stream()
                         .anyMatch(one -> (target == null || one.equals(target)) && locks.maySee(principal, one)))
                 .toList();
         List<Stored> named = waiting.stream()
                 .filter(stored -> stored.commit().id().equals(id))
                 .toList();
+        // A client may use the id of a failed undo again.
+        if (named.stream().anyMatch(stored -> stored.commit().failed() == null)) {
+            named = named.stream()
+                    .filter(stored -> stored.commit().failed() == null)
+                    .toList();
+        }
         if (named.size() == 1) {
             return named.getFirst();
         }
@@ -285,7 +334,15 @@ public final class ConfirmedCommits {
         List<TargetId> visible = commit.locked().stream()
                 .filter(one -> locks.maySee(principal, one))
                 .toList();
-        FailedUndo failure = failed.get(stored.row().version());
+        CommitRecord.FailedUndo failed = commit.failed();
+        Retry retry = retries.get(stored.row().version());
+        String problem = retry == null ? "" : problem(principal, retry.reason());
+        if (failed != null) {
+            problem =
+                    authorizer.decide(principal, Action.ADMIN, TargetId.SYSTEM).isEverything()
+                            ? failed.reason()
+                            : HIDDEN_REASON;
+        }
         return new PendingCommit(
                 commit.id(),
                 index(transaction),
@@ -293,7 +350,8 @@ public final class ConfirmedCommits {
                 commit.deadline(),
                 visible,
                 mayDecide(principal, commit, transaction),
-                failure == null ? "" : problem(principal, failure.reason()));
+                problem,
+                failed == null);
     }
 
     /** The reason may name any target. */
@@ -302,15 +360,15 @@ public final class ConfirmedCommits {
                 ? new VisibleFailures(authorizer)
                         .of(principal, reason.failure())
                         .message()
-                : "the undo is invalid; an administrator sees why";
+                : HIDDEN_REASON;
     }
 
     private void undoOverdue() {
         List<Stored> all = CommitRecord.all(store);
-        failed.keySet().retainAll(all.stream().map(one -> one.row().version()).toList());
+        retries.keySet().retainAll(all.stream().map(one -> one.row().version()).toList());
         for (Stored stored : all) {
-            FailedUndo last = failed.get(stored.row().version());
-            if (isOverdue(stored) && (last == null || !clock.instant().isBefore(last.retry()))) {
+            Retry last = retries.get(stored.row().version());
+            if (isOverdue(stored) && (last == null || !clock.instant().isBefore(last.next()))) {
                 expire(stored);
             }
         }
@@ -320,23 +378,49 @@ public final class ConfirmedCommits {
         return !clock.instant().isBefore(stored.commit().deadline());
     }
 
-    /** Returns whether it has undone the commit. Otherwise the targets stay locked, and the timer tries again. */
+    /** Returns whether it has undone the commit. */
     private boolean expire(Stored stored) {
+        Instant now = clock.instant();
+        Retry last = retries.remove(stored.row().version());
         try {
             undo(stored, TIMER, "was not confirmed in time");
             return true;
         } catch (RecordChangedException _) {
             return false; // somebody has decided on it just now
         } catch (FailureException e) {
-            var failure = new FailedUndo(e, clock.instant().plus(RETRY));
-            if (failed.put(stored.row().version(), failure) == null) {
-                log.atError()
-                        .addKeyValue("commit", stored.commit().id())
-                        .addKeyValue("targets", stored.commit().locked())
-                        .addKeyValue("reason", e.failure().message())
-                        .log("a commit that was not confirmed cannot be undone; trying again");
+            Instant first = last == null ? now : last.first();
+            if (isTransient(e.failure()) && now.isBefore(first.plus(RETRIES_MAX))) {
+                retries.put(stored.row().version(), new Retry(e, first, now.plus(RETRY)));
+            } else {
+                giveUp(stored, e);
             }
             return false;
+        }
+    }
+
+    private static boolean isTransient(Failure failure) {
+        return failure instanceof Failure.Unavailable
+                || failure instanceof Failure.OutcomeUnknown
+                || failure instanceof Failure.Throttled
+                || failure instanceof Failure.Conflict;
+    }
+
+    /** The change stays, and the locks end: they would keep people from removing the cause. */
+    private void giveUp(Stored stored, FailureException reason) {
+        var undo = new CommitRecord.FailedUndo(
+                index(stored.commit().transaction(store)),
+                Ascii.truncate(
+                        new VisibleFailures((_, _, _) -> PolicyDecision.EVERYTHING)
+                                .of(TIMER, reason.failure())
+                                .message(),
+                        REASON_MAX,
+                        "..."));
+        if (store.change(stored.failure(store, undo))) {
+            log.atError()
+                    .addKeyValue("commit", stored.commit().id())
+                    .addKeyValue("targets", stored.commit().locked())
+                    .addKeyValue("reason", undo.reason())
+                    .log("a commit that was not confirmed cannot be undone; its locks have ended");
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
  * @param targets those that it locks, as far as the principal may see them; in the order of their names
  * @param mayDecide whether the principal may confirm it, cancel it and move its deadline
  * @param problem why it is not undone although its deadline has passed; empty if nothing is in the way
+ * @param isLocking false once its undo has failed
  */
 public record PendingCommit(
         String id,
@@ -19,4 +20,5 @@ public record PendingCommit(
         Instant deadline,
         List<TargetId> targets,
         boolean mayDecide,
-        String problem) {}
+        String problem,
+        boolean isLocking) {}

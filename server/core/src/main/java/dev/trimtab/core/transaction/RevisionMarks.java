@@ -1,5 +1,7 @@
 package dev.trimtab.core.transaction;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Says which revisions of a target are undos, and which were never confirmed. Adapters delete less for both, so this must be known
@@ -29,7 +32,7 @@ public final class RevisionMarks implements AdmissionCheck {
     private static final int KEPT = 100;
 
     private final Table<List<Undo>> marks;
-    private final Table<String> locks;
+
     private final Targets targets;
     private final Jumps jumps;
     private final ConfigStore store;
@@ -50,7 +53,7 @@ public final class RevisionMarks implements AdmissionCheck {
         this.store = store;
         this.jumps = store.jumps();
         this.marks = new Table<>(store, "undos/", Codec.lines(Undo::line, Undo::parse));
-        this.locks = CommitRecord.locks(store);
+
         this.targets = targets;
     }
 
@@ -95,19 +98,20 @@ public final class RevisionMarks implements AdmissionCheck {
                                 .anyMatch(undo -> undo.revision() > from.value() && undo.revision() <= to.value()));
     }
 
-    /** Whether a revision waits for its confirmation, or was undone without one. True where that is no longer known. */
+    /** Whether a revision waits for its confirmation, also after a failed undo, or was undone without one. True where that is no longer known. */
     public boolean isUnconfirmed(TargetId target, Revision revision) {
         // The lock first: the undo removes it in the entry that adds its mark.
-        boolean isPending = isLocked(target) && isNewest(target, revision);
+        boolean isPending = deadline(target, revision).isPresent()
+                || (failedUndos(target).anyMatch(failed -> isNewest(target, failed)) && isNewest(target, revision));
         List<Undo> undos = undos(target);
         long next = jumps.revisions(target).next(revision.value());
         return isPending || isForgotten(undos, revision) || undos.contains(new Undo(next, true));
     }
 
-    /** The deadline of the commit that locks a target, unless the target is past this revision. */
+    /** The deadline of the commit that has changed a target and locks it, unless the target is past this revision. */
     public Optional<Instant> deadline(TargetId target, Revision revision) {
         return CommitRecord.of(target, store)
-                .filter(_ -> isNewest(target, revision))
+                .filter(stored -> stored.commit().changes(target) && isNewest(target, revision))
                 .map(stored -> stored.commit().deadline());
     }
 
@@ -117,9 +121,25 @@ public final class RevisionMarks implements AdmissionCheck {
                 .isEmpty();
     }
 
+    private boolean isNewest(TargetId target, CommitRecord.FailedUndo failed) {
+        return targets.find(target)
+                .filter(view -> view.snapshot().transaction() > failed.transaction())
+                .isEmpty();
+    }
+
+    private Stream<CommitRecord.FailedUndo> failedUndos(TargetId target) {
+        return CommitRecord.failed(store).stream()
+                .map(CommitRecord.Stored::commit)
+                .filter(commit -> commit.changes(target))
+                .map(commit -> requireNonNull(commit.failed()));
+    }
+
     /** Whether a commit that changes, adds or removes the target waits for its confirmation. */
-    public boolean isLocked(TargetId target) {
-        return locks.find(target.value()).isPresent();
+    public boolean isPending(TargetId target) {
+        return CommitRecord.of(target, store)
+                        .filter(stored -> stored.commit().changes(target))
+                        .isPresent()
+                || failedUndos(target).findAny().isPresent();
     }
 
     private static boolean isForgotten(List<Undo> undos, Revision after) {

@@ -9,6 +9,8 @@ import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Erasure;
+import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
@@ -121,6 +123,18 @@ final class Rollback {
                 .isPresent();
     }
 
+    /** Makes the undo a conflict if secrets were erased after its transaction was read: it may have them. */
+    void guardAgainstErasure(RecordStore store, Erasure.Latest whenRead) {
+        if (!operations.isEmpty()) {
+            TargetId target = operations.getFirst().target();
+            Revision revision = expected.getOrDefault(target, Revision.NONE);
+            Operation.Check isCurrent = (_, _, _) -> Erasure.Latest.of(store).equals(whenRead)
+                    ? Optional.empty()
+                    : Optional.of(new Failure.Conflict(target, revision, revision));
+            operations.add(new Operation.Require(target, Path.ROOT, new Operation.Condition(0, isCurrent)));
+        }
+    }
+
     /** Notes at the backends' refusals of a transaction which one has undone it. The undo stands also if the note fails. */
     static void noteUndone(long index, CommitResult undo, ConfigStore store) {
         List<TargetResult> refusals = store.results(index).stream()
@@ -188,11 +202,16 @@ final class Rollback {
     }
 
     private void undo(TargetId target, TargetChange change) {
+        TargetSnapshot present =
+                targets.find(target).map(view -> view.snapshot()).orElse(null);
+        if (present != null
+                && change.migrated().isEmpty()
+                && present.model().id().equals(change.model())) {
+            change.edits().forEach(edit -> findErased(edit, present)); // the output of services would be rendered again
+        }
         if (change.isOnlyOfServices()) {
             return;
         }
-        TargetSnapshot present =
-                targets.find(target).map(view -> view.snapshot()).orElse(null);
         if (present == null) {
             // The transaction removed it; the entry in the configuration of the server, which comes back too, adds it
             // again.
@@ -218,7 +237,6 @@ final class Rollback {
             return;
         }
         List<Edit> edits = change.requestedEdits();
-        edits.forEach(edit -> findErased(edit, present));
         edits.stream()
                 .filter(edit -> !isStillAsLeft(edit, present) && !isStillAsRendered(edit, change, present))
                 .forEach(edit -> conflicts.add(new Place(target, edit.path())));

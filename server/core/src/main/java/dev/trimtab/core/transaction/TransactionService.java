@@ -43,6 +43,7 @@ import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.VisibleChanges;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.store.Erasure;
 import dev.trimtab.core.store.TargetResult;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -475,6 +476,9 @@ public final class TransactionService implements AutoCloseable {
             CommitResult result =
                     commit(undoing(request).awaiting(confirmation), key, AuditEvent.Action.ROLLBACK, abandoned);
             Rollback.noteUndone(request.index(), result, store);
+            if (!request.dryRun()) {
+                confirmedCommits.undone(request.index());
+            }
             return result;
         }
         long index = earlier.get().index();
@@ -493,6 +497,7 @@ public final class TransactionService implements AutoCloseable {
     public Command undoing(RollbackCommand request) {
         Principal principal = request.principal();
         long index = request.index();
+        Erasure.Latest erasure = Erasure.Latest.of(store);
         Transaction transaction = History.find(index, store);
         Predicate<TargetId> isGone =
                 target -> !EarlierTargets.areShownTo(principal, authorizer) && earlierTargets.addedBy(target) > index;
@@ -503,6 +508,7 @@ public final class TransactionService implements AutoCloseable {
         Rollback rollback = Rollback.of(transaction, targets);
         rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
+        rollback.guardAgainstErasure(store, erasure);
         Command command = rollback.command(request);
         if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyOfServices()).keySet().stream()
                         .anyMatch(isGone)

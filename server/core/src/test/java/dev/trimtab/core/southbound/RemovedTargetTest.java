@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.reconcile.Backlog;
@@ -93,7 +94,8 @@ class RemovedTargetTest {
                     new RevisionMarks(server.store(), server.targets()),
                     server.store()::transaction,
                     Clock.systemUTC(),
-                    ApplyObserver.NONE);
+                    ApplyObserver.NONE,
+                    _ -> Claims.NONE);
             backlog.signal();
 
             new Reconciler(context, backend, backlog, 1, () -> {}, () -> {}).run();

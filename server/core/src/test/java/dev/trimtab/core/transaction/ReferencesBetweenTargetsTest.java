@@ -33,6 +33,7 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PickedValue;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangSource;
 import java.time.Duration;
@@ -169,7 +170,7 @@ class ReferencesBetweenTargetsTest {
     }
 
     @Test
-    void pendingCommitThatCannotBeUndoneKeepsItsLockAndCanStillBeConfirmed() {
+    void pendingCommitThatCannotBeUndoneEndsItsLockAndCanStillBeConfirmed() {
         server.service()
                 .commit(new Command(owner(DEPOT), List.of(update(DEPOT, "/shelf[name=a]/item[name=glue]", "{}")))
                         .awaiting(new Confirmation("c", Duration.ofNanos(1))));
@@ -184,10 +185,33 @@ class ReferencesBetweenTargetsTest {
         assertThat(commits.all(ADMIN).getFirst().problem()).contains("is still used by");
         assertThat(commits.all(owner(DEPOT)).getFirst().problem()).doesNotContain("rome");
         assertThatThrownBy(() -> commits.cancel(owner(DEPOT), "c", null)).hasMessageNotContaining("rome");
-        assertThatThrownBy(() -> server.commit(update(DEPOT, PEN + "/note", "\"red\"")))
-                .hasMessageContaining("is locked");
+        assertThatThrownBy(() -> commits.extend(ADMIN, new Confirmation("c", Duration.ofHours(1)), null))
+                .hasMessageContaining("locks nothing any more");
+        var marks = new RevisionMarks(server.store(), server.targets());
+        assertThat(marks.isUnconfirmed(DEPOT, revision())).isTrue();
+        server.commit(update(DEPOT, PEN + "/note", "\"red\""));
+        assertThat(marks.isUnconfirmed(DEPOT, revision())).isFalse();
+        assertThat(commits.failedUndos()).hasSize(1);
         commits.confirm(owner(DEPOT), "c", null);
         assertThat(commits.all(ADMIN)).isEmpty();
+    }
+
+    private Revision revision() {
+        return server.targets().require(DEPOT).snapshot().revision();
+    }
+
+    @Test
+    void pendingCommitLeavesTheRevisionOfAnUnchangedTargetConfirmed() {
+        Operation note = update(DEPOT, PEN + "/note", "\"red\"");
+        server.commit(note);
+        server.service()
+                .commit(new Command(ADMIN, List.of(note, order(ROME, 2, "pen")))
+                        .awaiting(new Confirmation("c", Duration.ofHours(1))));
+
+        var marks = new RevisionMarks(server.store(), server.targets());
+        assertThat(marks.isUnconfirmed(DEPOT, revision())).isFalse();
+        assertThat(marks.deadline(DEPOT, revision())).isEmpty();
+        assertThat(marks.isPending(ROME)).isTrue();
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.erasure.Erasures;
 import dev.trimtab.core.history.ReverseHistory;
+import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.ChangeFeed;
@@ -173,7 +174,9 @@ class ErasureTest {
             commit(new Operation.Delete(SAFE, box));
             var sets = new ChangeSets(store, service, new ReadService(targets, ALL), Clock.systemUTC());
             var services = new ChangeRequests.Services(store, targets, models, ALL, service, sets, Clock.systemUTC());
-            assertThat(new Erasures(store, services, new ChangeRequests(services))
+            var ownership =
+                    new Ownership(store, service.claims(), new ReadService(targets, ALL), ALL, Clock.systemUTC());
+            assertThat(new Erasures(store, services, new ChangeRequests(services), ownership, (_, _) -> List.of())
                             .erase(ADMIN, SAFE, List.of(box))
                             .transactions())
                     .hasSize(2);

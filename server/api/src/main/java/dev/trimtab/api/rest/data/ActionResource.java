@@ -9,6 +9,7 @@ import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.http.TagList;
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.apigen.FormSchema;
@@ -112,7 +113,8 @@ public final class ActionResource {
         Media answer = Media.accepted(ctx);
         var input = new Value.Json(
                 Json.withoutByteOrderMark(ctx.bodyAsBytes()), Media.ofBody(ctx).strict());
-        byte[] output = actions.call(principal, target, path, input, answer.strict());
+        byte[] output =
+                actions.call(principal, target, path, input, answer.strict(), WriteOptions.requestsApproval(ctx));
         ctx.contentType(answer.type());
         return output;
     }

@@ -54,13 +54,17 @@ public record WriteOptions(
                 comment == null ? header(ctx, "Trimtab-Comment") : comment,
                 header(ctx, "Idempotency-Key"),
                 query.truth("dry-run", false),
-                preferences(header(ctx, "Prefer")).anyMatch("request-approval"::equalsIgnoreCase),
+                requestsApproval(ctx),
                 undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
                 undoes,
                 confirmWithin(query)
                         .map(within -> new Confirmation(newId(), within))
                         .orElse(null),
                 ClientPresence.of(ctx)::hasEnded);
+    }
+
+    public static boolean requestsApproval(Context ctx) {
+        return preferences(header(ctx, "Prefer")).anyMatch("request-approval"::equalsIgnoreCase);
     }
 
     /** The time that a commit is to wait for its confirmation. */

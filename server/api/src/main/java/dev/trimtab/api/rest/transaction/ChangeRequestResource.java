@@ -110,8 +110,9 @@ public record ChangeRequestResource(
                     .asException();
         }
         if (draft == null || !(request.reviewerCommits() || request.author().equals(principal.subject()))) {
-            throw new Failure.FailedPrecondition(request.author() + " commits request " + request.id()
-                            + " once it is approved" + (draft == null ? ", by sending the same change again" : ""))
+            throw new Failure.FailedPrecondition(
+                            request.author() + " commits request " + request.id() + " once it is approved"
+                                    + (draft == null ? ", by sending the same " + request.noun() + " again" : ""))
                     .asException();
         }
         sets.commit(ctx, principal, draft.id(), request.comment());
@@ -173,6 +174,7 @@ public record ChangeRequestResource(
                 .put("status", view.status().word())
                 .put("author", request.author())
                 .put("committer", request.reviewerCommits() ? "reviewer" : "author")
+                .put("call", request.callsAction())
                 .put("byPerson", request.isByPerson())
                 .put("comment", request.comment())
                 .put("created", request.created().toString())

@@ -63,7 +63,8 @@ public record PendingCommitResource(ConfirmedCommits commits, Changes changes, R
                 .put(
                         "deadline",
                         commit.deadline().truncatedTo(ChronoUnit.MILLIS).toString())
-                .put("may-decide", commit.mayDecide());
+                .put("may-decide", commit.mayDecide())
+                .put("locks", commit.isLocking());
         commit.targets().forEach(target -> json.withArrayProperty("targets").add(target.value()));
         return commit.problem().isEmpty() ? json : json.put("problem", commit.problem());
     }

@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 
 /**
  * What somebody else has configured in a list entry, or a container with presence, that is to go.
@@ -98,6 +99,11 @@ final class ForeignConfig {
                 } else if (at.schema().config() && (isExact || !mayBeState(at.schema()))) {
                     theirs.add(at.path());
                 }
+            }
+            if (node.node() instanceof LeafSetNode<?>
+                    && isOurs(at.path())
+                    && SharedLeafLists.ofOthers(node, ours).isPresent()) {
+                theirs.add(at.path());
             }
             if (!at.schema().children().isEmpty() && !at.path().hasWildcard()) {
                 addNodes(at.path().child(PathElement.ANY), present, isExact);

@@ -7,11 +7,13 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Looks nodes up in a configuration whose model may not have them. */
@@ -44,10 +46,18 @@ public final class Nodes {
         }
     }
 
-    /** Whether a node is a leaf with the default of its model. */
+    /** Whether a node is a leaf or a leaf-list with the default of its model. */
     public static boolean isDefault(SchemaNode schema, NormalizedNode node) {
-        return schema.kind() == Kind.LEAF
-                && schema.defaults().equals(List.of(schema.type().canonical(node.body())));
+        if (schema.defaults().isEmpty()) {
+            return false;
+        }
+        Stream<? extends NormalizedNode> values =
+                node instanceof LeafSetNode<?> leafList ? leafList.body().stream() : Stream.of(node);
+        List<String> texts =
+                values.map(value -> schema.type().canonical(value.body())).toList();
+        return schema.orderedByUser()
+                ? schema.defaults().equals(texts)
+                : Set.copyOf(schema.defaults()).equals(Set.copyOf(texts));
     }
 
     /** The list of an entry. */

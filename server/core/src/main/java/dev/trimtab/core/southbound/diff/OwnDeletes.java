@@ -9,11 +9,13 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 
 /**
  * The deletes that take out of a backend what this server has set there, and nothing that others have.
@@ -25,11 +27,14 @@ public final class OwnDeletes {
     private final DeviceReads device;
     private final List<TargetSnapshot> held;
     private final TargetSnapshot intended;
+    private final SharedLeafLists leafLists;
+    private final List<Match> rests = new ArrayList<>();
     private final Set<Path> paths = new LinkedHashSet<>();
     private final Set<Path> leftBehind = new LinkedHashSet<>();
 
     /** @param held every configuration of which the backend may have something */
-    OwnDeletes(DeviceReads device, List<TargetSnapshot> held, TargetSnapshot intended) {
+    OwnDeletes(DeviceReads device, List<TargetSnapshot> held, TargetSnapshot intended, SharedLeafLists leafLists) {
+        this.leafLists = leafLists;
         this.device = device;
         this.held = held;
         this.intended = intended;
@@ -37,6 +42,11 @@ public final class OwnDeletes {
 
     List<Path> paths() {
         return List.copyOf(paths);
+    }
+
+    /** The values of others in the leaf-lists among the {@link #paths}, which have to be written again. */
+    List<Match> rests() {
+        return List.copyOf(rests);
     }
 
     /** The outermost entries that stay, because others use them or the device does not tell. */
@@ -88,8 +98,13 @@ public final class OwnDeletes {
             boolean isNeeded = others != null
                     && at.schema().mandatory()
                     && at.schema().choices().isEmpty();
-            if (!isNeeded && !at.schema().isKey() && !repeatsKey(node)) {
-                paths.add(path);
+            if (!isNeeded
+                    && !at.schema().isKey()
+                    && !repeatsKey(node)
+                    && !leafLists.isInPlace(path)
+                    && paths.add(path)
+                    && mayLoseValuesOfOthers(node, others)) {
+                leafLists.rest(at, before.model()).ifPresent(rest -> rests.add(new Match(at, rest)));
             }
             return;
         }
@@ -107,6 +122,13 @@ public final class OwnDeletes {
         for (Match child : Nodes.below(before, at)) {
             add(before, child, used);
         }
+    }
+
+    private boolean mayLoseValuesOfOthers(Match node, @Nullable Predicate<Path> others) {
+        Path path = node.instance().path();
+        return node.node() instanceof LeafSetNode<?>
+                && Nodes.at(intended, path).isEmpty()
+                && (others == null || others.test(path));
     }
 
     /** Whether the entry around a leaf cannot be without it: OpenConfig's keys refer to a leaf of the same name below. */

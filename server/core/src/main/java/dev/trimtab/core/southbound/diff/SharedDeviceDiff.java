@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.diff;
 
+import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendChange.Update;
@@ -37,12 +38,23 @@ public final class SharedDeviceDiff {
     private final List<Path> moved = new ArrayList<>();
     private final List<Update> updates = new ArrayList<>();
 
-    private SharedDeviceDiff(Backend backend, List<TargetSnapshot> held, TargetSnapshot intended, boolean hasHeld) {
+    private SharedDeviceDiff(
+            Backend backend,
+            List<TargetSnapshot> held,
+            TargetSnapshot intended,
+            Claims claims,
+            List<Path> places,
+            boolean hasHeld)
+            throws BackendRefusedException, BackendUnavailableException {
         this.device = new DeviceReads(backend);
+        var leafLists = new SharedLeafLists(device, held);
         this.held = held;
-        this.intended = intended;
+        this.intended = leafLists.addTo(intended, claims, places);
         this.hasHeld = hasHeld;
-        this.deletes = new OwnDeletes(device, held, intended);
+        this.deletes = new OwnDeletes(device, held, this.intended, leafLists);
+        for (Path place : places) {
+            add(place);
+        }
     }
 
     /**
@@ -51,11 +63,10 @@ public final class SharedDeviceDiff {
      * @param held every configuration of which the backend may have something
      * @throws BackendRefusedException when entries cannot be moved without losing what others have configured
      */
-    public static SharedDeviceDiff whole(List<TargetSnapshot> held, TargetSnapshot intended, Backend backend)
+    public static SharedDeviceDiff whole(
+            List<TargetSnapshot> held, TargetSnapshot intended, Claims claims, Backend backend)
             throws BackendRefusedException, BackendUnavailableException {
-        var amendment = new SharedDeviceDiff(backend, held, intended, false);
-        amendment.add(Path.ROOT);
-        return amendment;
+        return new SharedDeviceDiff(backend, held, intended, claims, List.of(Path.ROOT), false);
     }
 
     /**
@@ -66,19 +77,22 @@ public final class SharedDeviceDiff {
      * @throws BackendRefusedException as {@link #whole}
      */
     public static SharedDeviceDiff between(
-            List<TargetSnapshot> held, TargetSnapshot intended, List<Path> touched, Backend backend)
+            List<TargetSnapshot> held, TargetSnapshot intended, Claims claims, List<Path> touched, Backend backend)
             throws BackendRefusedException, BackendUnavailableException {
-        var amendment = new SharedDeviceDiff(backend, held, intended, true);
-        for (Path place :
-                ChangedPaths.outermost(ChangedPaths.places(intended.model(), touched, amendment::placesEntries))) {
-            amendment.add(place);
-        }
-        return amendment;
+        List<Path> places = ChangedPaths.places(intended.model(), touched, list -> placesEntries(held, intended, list));
+        return new SharedDeviceDiff(backend, held, intended, claims, ChangedPaths.outermost(places), true);
     }
 
+    /** The values of others are written back first, so that another case of their choice wins. Those in moved entries come after the entry. */
     public BackendChange change(long term) {
+        List<Update> all = new ArrayList<>(updates);
+        for (Match rest : deletes.rests()) {
+            boolean isMoved = moved.stream()
+                    .anyMatch(entry -> entry.contains(rest.instance().path()));
+            all.add(isMoved ? all.size() : 0, Updates.of(rest.instance(), rest.node()));
+        }
         return new BackendChange(
-                term, Stream.concat(deletes.paths().stream(), moved.stream()).toList(), List.of(), updates);
+                term, Stream.concat(deletes.paths().stream(), moved.stream()).toList(), List.of(), all);
     }
 
     /** The entries that are deleted here and stay on the device, because others have configured something in them. */
@@ -133,8 +147,8 @@ public final class SharedDeviceDiff {
         }
     }
 
-    private boolean placesEntries(Path list) {
-        return !hasHeld || held.stream().anyMatch(one -> UserOrder.placesEntries(one, intended, list));
+    private static boolean placesEntries(List<TargetSnapshot> held, TargetSnapshot intended, Path list) {
+        return held.stream().anyMatch(one -> UserOrder.placesEntries(one, intended, list));
     }
 
     /** The entries that are in their place are updated one by one. The others are deleted and appended. */
@@ -144,7 +158,8 @@ public final class SharedDeviceDiff {
             updates.add(Updates.ofEntries(list, entries)); // a key whose value is "*" has no path
             return;
         }
-        Optional<ListOnDevice> present = placesEntries(list.path()) ? read(list) : Optional.empty();
+        Optional<ListOnDevice> present =
+                !hasHeld || placesEntries(held, intended, list.path()) ? read(list) : Optional.empty();
         int inPlace = present.map(one -> one.inPlace(entries)).orElse(entries.size());
         for (Match entry : entries.subList(0, inPlace)) {
             send(entry);

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.drift;
 
+import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
@@ -106,6 +107,13 @@ public record DeviceConfiguration(
             throw new dev.trimtab.engine.failure.Failure.Unavailable("the backend (" + reason + ")", RETRY)
                     .asException();
         }
+    }
+
+    /** The same for a target in which services have values. */
+    public DeviceConfiguration beside(Claims claims, TargetSnapshot present) {
+        return claims.isEmpty()
+                ? this
+                : new DeviceConfiguration(ImportedOutput.asRendered(json, present, claims), foreign, basis);
     }
 
     /** {@link #json} as somebody may see it: an import takes the secrets too, but does not show them to everybody. */

@@ -1,6 +1,7 @@
 package dev.trimtab.core.southbound.drift;
 
 import com.google.common.collect.Iterables;
+import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.Backend.Reading;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
@@ -11,6 +12,7 @@ import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.core.southbound.diff.Notation;
 import dev.trimtab.core.southbound.diff.OwnDeletes;
 import dev.trimtab.core.southbound.diff.PresentTree;
+import dev.trimtab.core.southbound.diff.SharedLeafLists;
 import dev.trimtab.core.southbound.diff.StaleNodes;
 import dev.trimtab.core.southbound.diff.UserOrder;
 import dev.trimtab.core.southbound.state.Observation;
@@ -41,6 +43,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
  */
 final class DriftCheck {
     private final TargetSnapshot given;
+    private final Claims claims;
     private final PresentTree present;
     /** Lists that their user orders, and whether the order is another one. */
     private final Map<Path, Boolean> moved = new HashMap<>();
@@ -63,7 +66,8 @@ final class DriftCheck {
      */
     record Found(List<Edit> edits, List<Edit> unfit, boolean hasLostMost, boolean isUnderstood) {}
 
-    private DriftCheck(TargetSnapshot given, PresentTree present) {
+    private DriftCheck(TargetSnapshot given, Claims claims, PresentTree present) {
+        this.claims = claims;
         this.given = given;
         this.present = present;
     }
@@ -74,7 +78,7 @@ final class DriftCheck {
      * @param late configurations of Sets that got no answer; what only they have is a difference, too
      * @throws BackendRefusedException where it does not tell what it has
      */
-    static Found of(TargetSnapshot given, List<TargetSnapshot> late, Backend backend)
+    static Found of(TargetSnapshot given, Claims claims, List<TargetSnapshot> late, Backend backend)
             throws BackendRefusedException, BackendUnavailableException {
         Inspection inspection = backend.inspection().orElse(null);
         if (inspection != null) {
@@ -91,7 +95,7 @@ final class DriftCheck {
             backend.read(Path.ROOT); // there is nothing to compare, but it has to answer
         }
         PresentTree present = PresentTree.of(given.model(), readings, given.root());
-        var check = new DriftCheck(given, present);
+        var check = new DriftCheck(given, claims, present);
         Nodes.below(given, Instance.root(given.model())).forEach(check::compare);
         for (TargetSnapshot one : late) {
             StaleNodes.of(one, given, Path.ROOT).forEach(node -> check.compareLeftover(one, node));
@@ -137,7 +141,9 @@ final class DriftCheck {
         };
         if (isLeaf) {
             kept += theirs.isPresent() ? 1 : 0;
-            if (theirs.isEmpty() ? !Nodes.isDefault(schema, ours.node()) : !isSame(schema, ours.node(), theirs.get())) {
+            if (theirs.isEmpty()
+                    ? !Nodes.isDefault(schema, ours.node())
+                    : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get()))) {
                 add(ours, theirs);
             }
         } else if (theirs.isEmpty() && (at.isEntry() || schema.presence())) {
@@ -145,6 +151,12 @@ final class DriftCheck {
         } else {
             Nodes.below(given, at).forEach(this::compare);
         }
+    }
+
+    private NormalizedNode withoutOthers(Match ours, NormalizedNode theirs) {
+        return SharedLeafLists.isShared(ours, claims)
+                ? SharedLeafLists.common(ours.instance().schema(), theirs, ours.node())
+                : theirs;
     }
 
     private void add(Match ours, Optional<NormalizedNode> theirs) {

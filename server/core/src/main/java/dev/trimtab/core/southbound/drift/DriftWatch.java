@@ -148,6 +148,7 @@ public final class DriftWatch implements Controller {
     /** An adapter may take now what it has refused, and differ less. */
     public void imported() {
         if (backend.inspection().isPresent()) {
+            context.report().retrying();
             backlog.signal();
             look();
         }
@@ -249,7 +250,7 @@ public final class DriftWatch implements Controller {
             List<TargetSnapshot> late = context.lateSets().remembered().stream()
                     .filter(one -> one.model().equals(given.model()))
                     .toList();
-            DriftCheck.Found compared = DriftCheck.of(given, late, backend);
+            DriftCheck.Found compared = DriftCheck.of(given, context.claimsOn(given), late, backend);
             forgetRemovedEntries(given);
             if (!context.held().snapshots().equals(held)) {
                 return SOON;

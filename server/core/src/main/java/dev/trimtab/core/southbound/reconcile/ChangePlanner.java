@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /** Decides which operations bring one backend to a configuration: a shared device, an exclusive device, or an adapter. */
 final class ChangePlanner {
+    private final Reconciler.Context context;
     private final ConnectionSettings connection;
     private final SentRevisions held;
     private final LateSets lateSets;
@@ -36,6 +37,7 @@ final class ChangePlanner {
     record Plan(BackendChange change, List<Path> leftBehind) {}
 
     ChangePlanner(Reconciler.Context context, Backend backend, long term) {
+        this.context = context;
         this.connection = context.connection();
         this.held = context.held();
         this.lateSets = context.lateSets();
@@ -46,7 +48,8 @@ final class ChangePlanner {
     /** Everything that is intended, whatever the backend has. */
     Plan whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
         if (!connection.exclusive()) {
-            return plan(SharedDeviceDiff.whole(distinct(held.snapshots(), lateSets.remembered()), intended, backend));
+            return plan(SharedDeviceDiff.whole(
+                    distinct(held.snapshots(), lateSets.remembered()), intended, context.claimsOn(intended), backend));
         }
         BackendChange change = Difference.whole(term, intended);
         return new Plan(
@@ -79,7 +82,7 @@ final class ChangePlanner {
     Plan difference(List<TargetSnapshot> from, TargetSnapshot intended, List<Path> touched)
             throws BackendRefusedException, BackendUnavailableException {
         if (!connection.exclusive()) {
-            return plan(SharedDeviceDiff.between(from, intended, touched, backend));
+            return plan(SharedDeviceDiff.between(from, intended, context.claimsOn(intended), touched, backend));
         }
         BackendChange change = Difference.between(term, from, intended, touched);
         return new Plan(

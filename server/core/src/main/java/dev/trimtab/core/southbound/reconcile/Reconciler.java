@@ -3,6 +3,7 @@ package dev.trimtab.core.southbound.reconcile;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.connections.Backoff;
+import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
@@ -25,6 +26,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -34,6 +36,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +160,17 @@ public final class Reconciler implements Runnable {
             RevisionMarks marks,
             LongFunction<Optional<CommittedTransaction>> log,
             InstantSource clock,
-            ApplyObserver observer) {}
+            ApplyObserver observer,
+            Function<TargetSnapshot, Claims> claims) {
+        /** They are not known while a model that services need is being loaded. */
+        public Claims claimsOn(TargetSnapshot snapshot) throws BackendUnavailableException {
+            try {
+                return claims.apply(snapshot);
+            } catch (FailureException e) {
+                throw BackendUnavailableException.unfinished(e.failure().message());
+            }
+        }
+    }
 
     @Override
     public void run() {

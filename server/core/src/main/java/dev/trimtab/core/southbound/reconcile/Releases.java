@@ -204,7 +204,7 @@ public final class Releases implements AutoCloseable {
     }
 
     private boolean awaitsConfirmation(AdapterRecord removed) {
-        return removed.connection().deletesOnRemoval() && new RevisionMarks(store, targets).isLocked(removed.target());
+        return removed.connection().deletesOnRemoval() && new RevisionMarks(store, targets).isPending(removed.target());
     }
 
     /** A target that is back, for example because its removal was not confirmed, keeps its objects. */

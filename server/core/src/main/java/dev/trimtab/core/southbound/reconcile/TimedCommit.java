@@ -29,7 +29,6 @@ final class TimedCommit {
     /** The device's timer runs longer than the server's, so that a confirmation at the last moment still arrives. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    /** Stored with a result, and recognized by the next leader. */
     static final String SENT =
             "as a confirmed commit: the device undoes it if the deadline passes or the connection is lost first";
 
@@ -71,7 +70,7 @@ final class TimedCommit {
         for (TargetSnapshot sent : context.held().unconfirmed()) {
             if (context.results()
                     .recorded(context.id(), sent.transaction())
-                    .filter(result -> result.message().equals(SENT))
+                    .filter(TimedCommit::isProvisional)
                     .isPresent()) {
                 var lost = new TargetResult(
                         context.id(),
@@ -83,6 +82,11 @@ final class TimedCommit {
                 context.results().add(List.of(lost.isolated()));
             }
         }
+    }
+
+    /** A device gets no other isolated confirmation, and every release has stored this one so. */
+    private static boolean isProvisional(TargetResult result) {
+        return result.status() == TargetResult.Status.APPLIED && result.isIsolated();
     }
 
     /**

@@ -182,6 +182,13 @@ public final class StateReport {
         put(sync("refused"), error(reason), contact());
     }
 
+    /** What the backend has refused is about to be sent again. */
+    public synchronized void retrying() {
+        if (hasRefused()) {
+            pending();
+        }
+    }
+
     public synchronized boolean hasRefused() {
         return sync.equals("refused");
     }

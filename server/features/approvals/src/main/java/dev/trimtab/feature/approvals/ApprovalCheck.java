@@ -1,6 +1,7 @@
 package dev.trimtab.feature.approvals;
 
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Call;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -10,6 +11,7 @@ import dev.trimtab.core.changerequest.Difference;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.target.Targets;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Finds the rules that a change falls under, and has it approved. */
-record ApprovalCheck(SystemSection<List<ApprovalRule>> section, Authorizer authorizer, ChangeRequests changeRequests)
+record ApprovalCheck(
+        SystemSection<List<ApprovalRule>> section,
+        Targets targets,
+        Authorizer authorizer,
+        ChangeRequests changeRequests)
         implements AdmissionCheck {
     @Override
     public Check place() {
@@ -46,6 +52,15 @@ record ApprovalCheck(SystemSection<List<ApprovalRule>> section, Authorizer autho
         return needed.isEmpty()
                 ? Verdict.ALLOW
                 : changeRequests.filing().admit(write, difference.sorted(write), needed, concerned);
+    }
+
+    @Override
+    public Runnable admit(Call call) {
+        SortedMap<String, Set<String>> needed = new TreeMap<>();
+        section.in(targets).stream()
+                .filter(rule -> rule.concernsCall(call.target(), call.action()))
+                .forEach(rule -> needed.put(rule.name(), rule.groups()));
+        return needed.isEmpty() ? () -> {} : changeRequests.filing().admit(call, needed);
     }
 
     private static boolean isNear(Set<TargetId> named, List<ApprovalRule> rules) {

@@ -88,6 +88,13 @@ public record ApprovalRule(
         return places(target).stream().anyMatch(place -> PathRule.touches(place, node));
     }
 
+    /** Whether one of its paths names an action. A path above the action protects only values. */
+    boolean concernsCall(TargetId target, Path action) {
+        return places(target).stream()
+                .anyMatch(place ->
+                        place.elements().size() >= action.elements().size() && PathRule.touches(place, action));
+    }
+
     private static boolean changes(Edit edit, Path place) {
         Path at = Annotations.governed(edit.path());
         if (!PathRule.touches(place, at)) {

@@ -13,6 +13,6 @@ public record ApprovalsFeature(Platform platform) implements Feature {
         SystemSection<List<ApprovalRule>> rules = ApprovalRule.section(platform.targets());
         return List.of(
                 new RuleValidation(rules, platform.models()),
-                new ApprovalCheck(rules, platform.authorizer(), platform.changeRequests()));
+                new ApprovalCheck(rules, platform.targets(), platform.authorizer(), platform.changeRequests()));
     }
 }

@@ -57,6 +57,10 @@ public final class GitOpsFeature implements Feature {
         platform.ownership().add(gitOps.owners());
     }
 
+    GitOps gitOps() {
+        return gitOps;
+    }
+
     @Override
     public List<AdmissionCheck> checks() {
         return gitOps.checks();

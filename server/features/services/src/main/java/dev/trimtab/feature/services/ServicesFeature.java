@@ -9,8 +9,10 @@ import dev.trimtab.core.controller.Controller;
 import dev.trimtab.feature.services.catalog.CatalogReader;
 import dev.trimtab.feature.services.override.PoolLeaves;
 import dev.trimtab.feature.services.override.Restorer;
+import dev.trimtab.feature.services.render.InstanceSecrets;
 import dev.trimtab.feature.services.render.ServiceRenderer;
 import dev.trimtab.feature.services.rest.ServiceResource;
+import dev.trimtab.feature.services.status.OutdatedAlarms;
 import dev.trimtab.feature.services.status.StatusTracker;
 import dev.trimtab.feature.services.status.TemplateAlarms;
 import java.util.List;
@@ -21,6 +23,7 @@ public final class ServicesFeature implements Feature {
     private final StatusTracker status;
     private final ServiceResource resource;
     private final TemplateAlarms faults;
+    private final OutdatedAlarms outdated;
     private final Restorer restorer;
 
     public ServicesFeature(Platform platform) {
@@ -29,11 +32,14 @@ public final class ServicesFeature implements Feature {
                 .claims()
                 .renderWith(new ServiceRenderer(catalogs, platform.models(), platform.authorizer(), platform.store()));
         platform.ownership().add(new PoolLeaves(catalogs, platform.targets(), platform.models()));
+        platform.ownership()
+                .add(new InstanceSecrets(catalogs, platform.targets(), platform.models(), platform.authorizer()));
         restorer = new Restorer(platform, catalogs);
         status = new StatusTracker(platform, catalogs);
         platform.reads().deriveStateWith(status::beforeRead);
         resource = new ServiceResource(platform, catalogs, status);
         faults = new TemplateAlarms(catalogs, platform.targets(), platform.models());
+        outdated = new OutdatedAlarms(catalogs, platform);
     }
 
     @Override
@@ -48,7 +54,7 @@ public final class ServicesFeature implements Feature {
 
     @Override
     public List<AlarmSource> alarms() {
-        return List.of(restorer, faults);
+        return List.of(restorer, faults, outdated);
     }
 
     @Override

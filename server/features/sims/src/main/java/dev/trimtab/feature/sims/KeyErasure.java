@@ -8,6 +8,7 @@ import com.google.common.collect.Lists;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.action.ActionCall;
+import dev.trimtab.core.action.ActionHandler;
 import dev.trimtab.core.action.ActionService;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The action {@code erase-sim-keys} of a site: removes the secrets of retired cards, waits for the core, and erases them from the past. */
-final class KeyErasure {
+final class KeyErasure implements ActionHandler {
 
     private static final Duration WAIT = Duration.ofSeconds(15);
 
@@ -70,7 +71,8 @@ final class KeyErasure {
     }
 
     /** A long history takes longer than an action may. Then the work goes on, and the same call again waits for it. */
-    JsonNode call(ActionCall call) {
+    @Override
+    public JsonNode call(ActionCall call) {
         services.erasures().requireRight(call.principal(), call.target());
         Running work = running.compute(
                 call.target(), (_, known) -> known == null || known.output().isDone() ? start(call) : known);
@@ -91,6 +93,16 @@ final class KeyErasure {
         }
     }
 
+    @Override
+    public boolean isDryRun(ActionCall call) {
+        return !call.input().path("confirm").asBoolean();
+    }
+
+    @Override
+    public boolean isIdempotent() {
+        return true;
+    }
+
     private Running start(ActionCall call) {
         var task = new FutureTask<>(() -> run(call));
         Thread.ofVirtual().name("trimtab-erasure").start(task);
@@ -107,8 +119,9 @@ final class KeyErasure {
         var cards = new ErasedCards(visible, site, new CardHistory(services.store(), target));
         cards.choose(
                 call.input().path("card").valueStream().map(JsonNode::asText).toList());
-        boolean isConfirmed = call.input().path("confirm").asBoolean();
+        boolean isConfirmed = !isDryRun(call);
         if (isConfirmed) {
+            services.erasures().requireNoOwner(principal, target, cards.places());
             removeSecrets(principal, target, cards.configured());
         }
         Erasures.Found found = isConfirmed
@@ -164,7 +177,8 @@ final class KeyErasure {
                 .put("transactions", found.transactions().size());
         ArrayNode also = output.putArray("also");
         some(cards.earlier().stream().map(place -> "the history of " + place + ", which had the same IMSI"), also);
-        some(found.drafts().stream().map(id -> "the change set or change request " + id), also);
+        some(found.copies().stream().map(place -> "the history of " + place + ", which had a copy"), also);
+        some(found.drafts().stream(), also);
         ArrayNode remains = output.putArray("remains");
         some(
                 cards.inUse().stream()

@@ -20,6 +20,6 @@ public record SimsFeature(Platform services) implements Feature {
 
     @Override
     public void actions(Actions actions) {
-        actions.register(SiteCards.MODEL, "/site/erase-sim-keys", new KeyErasure(services)::call);
+        actions.register(SiteCards.MODEL, "/site/erase-sim-keys", new KeyErasure(services));
     }
 }

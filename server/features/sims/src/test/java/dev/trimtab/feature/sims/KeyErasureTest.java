@@ -2,13 +2,21 @@ package dev.trimtab.feature.sims;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.identity.Account;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.FailureException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +84,19 @@ final class KeyErasureTest extends SimsFixture {
 
         assertThat(undo.status()).isEqualTo(409);
         assertThat(undo.text()).contains("an undo cannot bring them back", FIRST);
+    }
+
+    @Test
+    void undoThatWasReadBeforeTheErasureIsNotCommittedAfterIt() {
+        ok(rest.delete(CARD));
+        var admin = new Principal("admin", Set.of(Account.ADMINISTRATOR), "test");
+        TransactionService transactions = rest.platform.transactions();
+        Command undo = transactions.undoing(new RollbackCommand(admin, rest.store.lastIndex(), "", "", false));
+
+        ok(erase(FIRST));
+
+        assertThatThrownBy(() -> transactions.commit(undo)).isInstanceOf(FailureException.class);
+        assertThat(stored() + configuration()).doesNotContain(K1);
     }
 
     @Test

@@ -24,7 +24,9 @@ final class Approvals {
 
     private static Situation.Approval of(ChangeRequest request) {
         String text = request.author()
-                + (request.reviewerCommits() ? " proposes a change of " : " asks for approval of a change of ")
+                + (request.reviewerCommits()
+                        ? " proposes a change of "
+                        : " asks for approval of a " + request.noun() + " of ")
                 + String.join(", ", request.targets())
                 + (request.comment().isEmpty() ? "" : ": " + request.comment());
         String page =

@@ -11,6 +11,7 @@ import dev.trimtab.core.alarm.Severity;
 import dev.trimtab.core.controller.ControllerStatus;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -22,7 +23,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What the leader knows of itself: backups, memory, disk, plugins, controllers and workflows.
+ * What the leader knows of itself: backups, memory, disk, plugins, controllers, workflows and undos.
  *
  * @param disk of the data folder
  */
@@ -34,6 +35,9 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
     private static final AlarmType DISK = new AlarmType("disk-low", "Enlarge the disk, or keep less history.");
     private static final AlarmType PLUGIN =
             new AlarmType("plugin-failing", "Start the plugin's host, or correct the file in the plugin folder.");
+    private static final AlarmType UNDO =
+            new AlarmType("undo-failed", "Remove the cause and cancel the commit, or confirm it to keep its change.");
+
     private static final Path SYSTEM = Path.parse("/system");
     private static final int NEAR_PERCENT = 80;
     private static final int DISK_NEAR_PERCENT = 90;
@@ -58,7 +62,7 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
 
     @Override
     public List<AlarmType> types() {
-        return List.of(BACKUP, MEMORY, DISK, PLUGIN, AlarmType.CONTROLLER_FAILING, AlarmType.WORKFLOW_FAILED);
+        return List.of(BACKUP, MEMORY, DISK, PLUGIN, UNDO, AlarmType.CONTROLLER_FAILING, AlarmType.WORKFLOW_FAILED);
     }
 
     @Override
@@ -70,6 +74,7 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
         room(DataNode.root(system, Content.CONFIG).at("system", "targets"), findings);
         controllers(findings);
         workflows(findings);
+        undos(findings);
     }
 
     private static void backups(DataNode backups, Findings findings) {
@@ -169,6 +174,20 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
                                         + instance.state().problem())
                         .mendedAt("/workflows/" + instance.id()));
             }
+        }
+    }
+
+    /** The cause may name any target, so the text leaves it out. */
+    private void undos(Findings findings) {
+        for (PendingCommit commit : platform.transactions().confirmedCommits().failedUndos()) {
+            TargetId first = commit.targets().stream()
+                    .filter(target -> platform.targets().findLoaded(target).isPresent())
+                    .findFirst()
+                    .orElse(TargetId.SYSTEM);
+            String text = "Commit '" + commit.id() + "' of " + commit.author()
+                    + " was not confirmed, and could not be undone. Its change stays, and its locks have ended; 'trimtab pending' says why";
+            findings.raise(new Finding(UNDO.at(Resource.of(first), commit.id()), Severity.MAJOR, text)
+                    .mendedAt("/history/" + commit.transaction()));
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.trimtab.core.ownership.OwnerSource;
 import dev.trimtab.core.ownership.Place;
 import dev.trimtab.core.ownership.Share;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
@@ -25,7 +26,22 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The owners that the repositories' authority rules and latches name. Thread-safe. */
-public record GitOwners(Authorities authorities, GitProtection protection) implements OwnerSource {
+public record GitOwners(Authorities authorities, GitProtection protection, SecretCheck secrets) implements OwnerSource {
+    /** Looks into the files of a followed repository. */
+    @FunctionalInterface
+    public interface SecretCheck {
+        void requireNone(RepositorySettings repository, TargetSnapshot target, Set<Path> places);
+    }
+
+    @Override
+    public void requireNoSecrets(Principal principal, TargetSnapshot target, Set<Path> places) {
+        authorities
+                .of(target.target())
+                .repository()
+                .filter(repository -> repository.follow() != null)
+                .ifPresent(repository -> secrets.requireNone(repository, target, places));
+    }
+
     @Override
     public List<Owner> owners(TargetId target, Path node) {
         return authorities.of(target).owners(node);

@@ -15,6 +15,7 @@ import dev.trimtab.core.history.VisibleChanges;
 import dev.trimtab.core.ownership.OwnerSource;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.gitops.authority.GitOwners;
@@ -77,7 +78,10 @@ public final class GitOps implements AutoCloseable {
     }
 
     public List<AdmissionCheck> checks() {
-        return List.of(new RepositoryValidation(services.authorities()), new StopRecords(services.authorities()));
+        return List.of(
+                new RepositoryValidation(
+                        services.authorities(), new RevisionMarks(services.store(), services.targets())),
+                new StopRecords(services.authorities()));
     }
 
     /** With it, no edge can change what Git owns. */
@@ -87,7 +91,8 @@ public final class GitOps implements AutoCloseable {
                 new GitProtection(
                         services.authorities(),
                         authorizer,
-                        (repository, command) -> controller(repository.name()).pushBranch(command)));
+                        (repository, command) -> controller(repository.name()).pushBranch(command)),
+                (repository, target, places) -> controller(repository.name()).requireNoSecrets(target, places));
     }
 
     /** Starts and stops the controllers of the repositories; none runs before it is asked for. */

@@ -9,12 +9,15 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.ownership.Owner;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.resume.UnfinishedWork;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.LiveFiles;
@@ -34,19 +37,29 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
 /**
  * Restores a deployment into an empty server, from a repository and from all others that its {@code system} names. It is one transaction,
  * which also stores the sealing keys. Thread-safe. Source: docs/adr/0085.
  */
 public record Recovery(Services services, Planner planner, RestoredBindings bindings) {
+    /** The parts of {@code system} that an empty server may have: those of its plugins, and the login of the repository. */
+    private static final Set<String> PREPARED = Set.of("models", "credentials");
+
     /**
      * What to restore.
      *
      * @param accounts the names of the accounts that the server has
      * @param strangers those of them that must get no restored binding
+     * @param allocatesAgain whether instances get new values for the allocated leaves that their files lack
      */
-    public record Request(GitSettings git, List<Sealed.Key> keys, Set<String> accounts, Set<String> strangers) {}
+    public record Request(
+            GitSettings git,
+            List<Sealed.Key> keys,
+            Set<String> accounts,
+            Set<String> strangers,
+            boolean allocatesAgain) {}
 
     /**
      * What was restored.
@@ -72,6 +85,9 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
         SealingKeys keys = services.keys().with(request.keys());
         try (var sources = new RecoverySources(services, keys)) {
             RecoverySources.Read given = sources.read(request.git(), List.of());
+            if (given.checkout().hasFiles(TargetId.SYSTEM)) {
+                requireEmptySystem();
+            }
             return restore(
                     principal, request, keys, given.checkout(), new RecoveredFiles(sources, request.git(), given));
         } catch (BackendException e) {
@@ -85,11 +101,32 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
             TargetId target = view.snapshot().target();
             if (!target.equals(TargetId.SYSTEM)
                     && !LiveFiles.of(view.snapshot()).isEmpty()) {
-                throw new Failure.FailedPrecondition("the server is not empty: target " + target
-                                + " has a configuration. Use 'plan' and 'apply --plan' on a checkout")
-                        .asException();
+                throw notEmpty("target " + target);
             }
         }
+    }
+
+    /** Without files of {@code system}, the targets have to be added by hand first. */
+    private void requireEmptySystem() {
+        if (DataNode.root(services.targets().require(TargetId.SYSTEM), Content.CONFIG)
+                        .at("system")
+                        .node()
+                instanceof DataContainerNode system) {
+            system.body().stream()
+                    .map(part -> part.name().getNodeType().getLocalName())
+                    .filter(part -> !PREPARED.contains(part))
+                    .sorted()
+                    .findFirst()
+                    .ifPresent(part -> {
+                        throw notEmpty("/system/" + part + " of target system");
+                    });
+        }
+    }
+
+    private static FailureException notEmpty(String place) {
+        return new Failure.FailedPrecondition("the server is not empty: " + place
+                        + " has a configuration. Use 'plan' and 'apply --plan' on a checkout")
+                .asException();
     }
 
     private Result restore(
@@ -116,7 +153,7 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                 files.unrestored()
                         .forEach((target, reason) ->
                                 all.add(services.unrestored().marking(target, reason)));
-                CommitResult result = commit(restorer, plan, comment, all);
+                CommitResult result = commit(restorer, plan, comment, all, request.allocatesAgain());
                 return new Result(
                         given.commit(),
                         result,
@@ -149,7 +186,8 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
         return plan;
     }
 
-    private CommitResult commit(Principal restorer, Plan plan, String comment, List<RecordChange> records) {
+    private CommitResult commit(
+            Principal restorer, Plan plan, String comment, List<RecordChange> records, boolean allocatesAgain) {
         try {
             return services.transactions()
                     .commit(new Command(
@@ -160,7 +198,7 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                             plan.revisions(),
                             false,
                             records,
-                            Command.Undo.REQUESTED));
+                            allocatesAgain ? Command.Undo.RECOVERY_WITH_ALLOCATION : Command.Undo.RECOVERY));
         } catch (MistakesException e) {
             throw Planner.refusal(plan, e);
         }

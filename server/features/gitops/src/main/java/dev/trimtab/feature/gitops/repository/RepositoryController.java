@@ -8,6 +8,7 @@ import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.controller.Controller;
 import dev.trimtab.core.ownership.Overrides;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -137,6 +138,11 @@ public final class RepositoryController implements Controller {
         } catch (BackendException | FileException e) {
             throw new Failure.FailedPrecondition(String.valueOf(e.getMessage())).asException();
         }
+    }
+
+    /** Refuses the erasure of secrets that the followed files still have. On the caller's thread. */
+    public void requireNoSecrets(TargetSnapshot target, Set<Path> places) {
+        new FollowedSecrets(services, repository, remote).requireNone(target, places);
     }
 
     @Override

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
 public record RecoveryResource(GitOps gitOps, People people) {
     public void recover(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("url", "branch", "folder", "credentials", "sealingKey", "inheritBindings"));
+        Body body = Body.of(
+                ctx,
+                Set.of("url", "branch", "folder", "credentials", "sealingKey", "inheritBindings", "allocateAgain"));
         Recovery.Result result =
                 PlanResource.withFaults(() -> gitOps.recover(principal, () -> request(principal, body)));
         ObjectNode json = Json.object()
@@ -59,7 +61,8 @@ public record RecoveryResource(GitOps gitOps, People people) {
                         .filter(account -> !inherits && !account.groups().contains(Account.ADMINISTRATOR))
                         .map(Account::name)
                         .filter(name -> !name.equals(principal.subject()))
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                body.truth("allocateAgain").orElse(false));
     }
 
     public void release(Context ctx, Principal principal) {

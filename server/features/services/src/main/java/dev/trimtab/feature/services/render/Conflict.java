@@ -18,6 +18,9 @@ sealed interface Conflict {
 
     record MissingParent(Claim claim, Path parent) implements Conflict {}
 
+    /** The parent is claimed, and an earlier release did not make it. */
+    record OutdatedParent(Claim claim, Path parent) implements Conflict {}
+
     /** A {@code when} of the target's model does not let the node exist. */
     record NotApplicable(Claim claim) implements Conflict {}
 

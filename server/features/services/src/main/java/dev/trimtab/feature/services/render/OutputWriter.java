@@ -4,12 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -24,6 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
+import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -38,6 +41,9 @@ final class OutputWriter implements Consumer<TreeDraft> {
 
     /** The released entries that stay, because a person has a value in them. Of the last run. */
     final List<Path> inUse = new ArrayList<>();
+
+    /** The adopted entries that go with defaults in them which people had. Of the last run. */
+    final List<NodeKey> withDefaults = new ArrayList<>();
 
     private final LoadedModel model;
     private final HandChange hand;
@@ -67,6 +73,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
     public void accept(TreeDraft draft) {
         conflicts.clear();
         inUse.clear();
+        withDefaults.clear();
         resolution.released.reversed().forEach(slot -> delete(draft, slot));
         resolution.writes.forEach((slot, claim) -> checkCases(draft, slot, claim));
         ListMultimap<Instance, Object> values = LinkedListMultimap.create();
@@ -89,41 +96,45 @@ final class OutputWriter implements Consumer<TreeDraft> {
         lists.forEach((at, list) -> sort(draft, at, List.copyOf(((NormalizedNodeContainer<?>) list).body())));
     }
 
+    /** An import takes the defaults that a device reports, and adopting leaves those to people. They keep no adopted entry, unless a file has them. */
     private void delete(TreeDraft draft, Slot slot) {
-        boolean hasContent = slot.hasChildren()
-                && draft.read(slot.at().id())
-                        .filter(node -> ((DataContainerNode) node).size()
-                                > slot.at().schema().keys().size())
-                        .isPresent();
-        if (hasContent) {
-            inUse.add(slot.at().path());
-        } else {
-            TreeEdits.delete(draft, slot.at());
+        SchemaNode schema = slot.at().schema();
+        if (slot.hasChildren()
+                && draft.read(slot.at().id()).orElse(null) instanceof DataContainerNode rest
+                && holdsValues(schema, rest, true)) {
+            if (!resolution.wasAdopted(slot.key())
+                    || hand.command().source() == Source.GIT
+                    || holdsValues(schema, rest, false)) {
+                inUse.add(slot.at().path());
+                return;
+            }
+            withDefaults.add(slot.key());
         }
+        TreeEdits.delete(draft, slot.at());
     }
 
-    /** Writing a node deletes the other cases of the choices on its way. */
+    /** Until a draft is finished, it keeps an emptied leaf-list, and the containers around that. */
+    private static boolean holdsValues(SchemaNode schema, DataContainerNode node, boolean defaultsCount) {
+        return node.body().stream().anyMatch(child -> {
+            SchemaNode own = child instanceof ChoiceNode
+                    ? schema
+                    : requireNonNull(schema.child(child.name().getNodeType()));
+            return switch (child) {
+                case ChoiceNode choice -> holdsValues(own, choice, defaultsCount);
+                case ContainerNode container -> own.presence() || holdsValues(own, container, defaultsCount);
+                case NormalizedNodeContainer<?> list when list.isEmpty() -> false;
+                default -> !own.isKey() && (defaultsCount || !Nodes.isDefault(own, child));
+            };
+        });
+    }
+
     private void checkCases(TreeDraft draft, Slot slot, Claim claim) {
-        Path path = slot.at().path();
-        for (SchemaNode node = slot.at().schema(); !path.isRoot(); node = requireNonNull(node.parent())) {
-            path = path.parent();
-            for (SchemaNode sibling : inOtherCases(node)) {
-                Instance other = PathResolver.logged(model, path.child(PathResolver.pathName(sibling)));
-                Optional<Claim> owner = resolution.claims().within(other.path()).findFirst();
-                if (owner.isPresent() || draft.read(other.id()).isPresent()) {
-                    conflicts.add(new Conflict.OtherCase(claim, other.path(), owner));
-                }
+        for (Instance other : slot.otherCases(model)) {
+            Optional<Claim> owner = resolution.claims().within(other.path()).findFirst();
+            if (owner.isPresent() || draft.read(other.id()).isPresent()) {
+                conflicts.add(new Conflict.OtherCase(claim, other.path(), owner));
             }
         }
-    }
-
-    private static List<SchemaNode> inOtherCases(SchemaNode node) {
-        return node.choices().stream()
-                .flatMap(own -> requireNonNull(node.parent()).children().stream()
-                        .filter(sibling -> sibling.choices().stream()
-                                .anyMatch(other -> other.choice().equals(own.choice())
-                                        && !other.caseName().equals(own.caseName()))))
-                .toList();
     }
 
     /** Sorts the members that only services own among the places that they have. People's members stay where they are. */

@@ -57,6 +57,9 @@ record Refusals(Command command, Authorizer authorizer) {
                         + " in another case of the same choice";
             case Conflict.MissingParent(var _, Path parent) ->
                 owner(own) + " needs " + place(target, parent) + ", which would not exist";
+            case Conflict.OutdatedParent(var _, Path parent) ->
+                owner(own) + " needs " + place(target, parent)
+                        + ", which is outdated; an administrator has to redeploy its service first";
             case Conflict.NotApplicable _ -> owner(own) + " wants " + place + ", whose 'when' would be false";
             case Conflict.Overridden _ ->
                 owner(own) + " cannot remove " + place

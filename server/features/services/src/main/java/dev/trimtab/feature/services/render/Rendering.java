@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.render;
 
 import com.google.common.collect.Collections2;
 import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.candidate.Rendered;
@@ -9,6 +10,7 @@ import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.store.ConfigStore;
@@ -67,16 +69,19 @@ final class Rendering {
         this.schedule = new Schedule(change.after(), change.templates(), before);
     }
 
-    Map<TargetId, Rendered> run(PresetRecords records, ConfigStore store) {
+    Map<TargetId, Rendered> run(MarkRecords records, ConfigStore store, SetMultimap<TargetId, NodeKey> redeployed) {
         try {
             change.requireNoInstancesLeft(workspace);
-            Multimaps.index(allocations(true), Operation::target)
+            List<Operation> allocations = allocations(true);
+            requireMayAllocate(allocations);
+            Multimaps.index(allocations, Operation::target)
                     .asMap()
                     .forEach((target, all) -> workspace.draft(target).allocate(List.copyOf(all)));
             if (workspace.drafted().stream().anyMatch(this::hasInvalidInstances)) {
                 return Map.of(); // validation refuses the command, and says it better
             }
             removals = new Removals(store, workspace, change).find();
+            redeployed.keySet().forEach(target -> output(target).redeploy(redeployed.get(target)));
             renderOrNameCause();
             requireAllocated();
         } catch (RenderException e) {
@@ -86,6 +91,17 @@ final class Rendering {
         outputs.forEach((target, output) ->
                 output.finish(refusals, records, referable).ifPresent(result -> rendered.put(target, result)));
         return rendered;
+    }
+
+    private void requireMayAllocate(List<Operation> allocations) {
+        if (workspace.command().undo() == Command.Undo.RECOVERY && !allocations.isEmpty()) {
+            Operation first = allocations.getFirst();
+            throw new Failure.FailedPrecondition(
+                            "the files lack the allocated value of " + refusals.place(first.target(), first.path())
+                                    + (allocations.size() > 1 ? ", and " + (allocations.size() - 1) + " more" : "")
+                                    + ". New values may differ from those that the backends have. Add the values to the files, or give --allocate-again")
+                    .asException();
+        }
     }
 
     /** Where services write too, their output may still make the target valid. */

@@ -1,12 +1,18 @@
 package dev.trimtab.feature.services.render;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.model.Path;
+import dev.trimtab.feature.services.render.OwnershipTable.Owner;
+import dev.trimtab.feature.services.render.OwnershipTable.OwnerEvent;
+import dev.trimtab.feature.services.render.OwnershipTable.ValueEvent;
+import dev.trimtab.feature.services.render.OwnershipTable.ValueState;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,7 +26,7 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
-/** Decides, node by node, what the claims of services and the values of people come to in one target. */
+/** Finds the events that a command causes at the claimed nodes of one target, and collects what the {@link OwnershipTable} makes of them. */
 final class Resolution {
     /** The nodes to write, parents first, each with the claim that decides. */
     final Map<Slot, Claim> writes = new LinkedHashMap<>();
@@ -46,74 +52,238 @@ final class Resolution {
     private final HandChange hand;
     private final Claims before;
     private final Set<NodeKey> detached;
+    private final Set<NodeKey> redeployed;
     private Claims after;
 
-    /** @param detached the nodes whose values an instance leaves to people */
-    Resolution(HandChange hand, Claims before, Claims after, Set<NodeKey> detached) {
+    /**
+     * @param detached the nodes whose values an instance leaves to people
+     * @param redeployed the outdated nodes that are to be written
+     */
+    Resolution(HandChange hand, Claims before, Claims after, Set<NodeKey> detached, Set<NodeKey> redeployed) {
         this.hand = hand;
         this.before = before;
         this.after = after;
         this.detached = detached;
+        this.redeployed = redeployed;
     }
 
     Claims claims() {
         return after;
     }
 
+    boolean wasAdopted(NodeKey node) {
+        return before.preset().contains(node) && before.adopter(node).isPresent();
+    }
+
     /** Parents must come before their children. */
     void decide(NodeKey key) {
-        Claim old = before.winner(key);
-        Claim winner = after.winner(key);
-        Optional<Slot> slot = Slot.of(hand.model(), key);
-        slot.filter(found -> found.at().schema().orderedByUser()).ifPresent(member -> {
-            boolean changes = !Objects.equals(old, winner);
-            ordered.merge(member.list(), changes || hand.withdraws() || hand.restores(), Boolean::logicalOr);
-            if (changes) {
-                movable.add(member.at().id());
+        after = after.withPreset(key, false).withOverridden(key, false).withOutdated(key, false);
+        if (before.winner(key) != null || after.winner(key) != null) {
+            Slot.of(hand.model(), key).ifPresent(slot -> new Decision(slot).make());
+        }
+    }
+
+    /** The decision on one node. */
+    private final class Decision {
+        private final Slot slot;
+        private final NodeKey key;
+        private final @Nullable Claim old;
+        private final @Nullable String value;
+        private final boolean isEdited;
+        private final boolean isOverridden;
+        private Owner owner;
+
+        Decision(Slot slot) {
+            this.slot = slot;
+            this.key = slot.key();
+            this.old = before.winner(key);
+            this.value = slot.valueIn(hand.after());
+            this.isEdited = old != null && !Objects.equals(value, slot.valueIn(hand.before()));
+            this.isOverridden = before.overridden().contains(key);
+            if (old == null) {
+                owner = value == null || isOnlyOnTheWay(slot) ? Owner.NOBODY : Owner.PERSON;
+            } else if (before.preset().contains(key)) {
+                owner = wasAdopted(key) ? Owner.ADOPTED : Owner.SHARED;
+            } else {
+                owner = Owner.SERVICE;
             }
-        });
-        if (winner != null) {
-            slot.ifPresent(found -> meet(found, old, winner));
-        } else if (old != null) {
-            after = after.withPreset(key, false).withOverridden(key, false);
-            slot.ifPresent(found -> release(found, old));
         }
-    }
 
-    private void release(Slot slot, Claim old) {
-        String value = slot.valueIn(hand.after());
-        if (value != null && !isPreset(slot, old) && value.equals(slot.valueIn(hand.before()))) {
-            released.add(slot);
-            if (before.overridden().contains(slot.key()) && hand.command().undo() != Command.Undo.AUTOMATIC) {
-                conflicts.add(new Conflict.Overridden(old));
+        /** Returns whether the owner has changed. */
+        private boolean on(OwnerEvent event, boolean occurs) {
+            Owner earlier = owner;
+            owner = occurs ? OwnershipTable.next(owner, event, key) : owner;
+            return owner != earlier;
+        }
+
+        void make() {
+            Claim winner = after.winner(key);
+            noteOrder(winner);
+            if (on(OwnerEvent.DETACH, detached.contains(key) && value != null && !hand.claims(slot))) {
+                transferred.add(requireNonNull(old));
             }
-            after.within(slot.key())
-                    .findFirst()
-                    .ifPresent(below -> conflicts.add(
-                            new Conflict.MissingParent(below, slot.at().path())));
+            on(OwnerEvent.SHARE, old != null && (hand.claims(slot) || (hand.bringsBack(slot) && !isOverridden)));
+            on(OwnerEvent.ADOPTER_LEAVES, owner == Owner.ADOPTED && adopterLeaves());
+            on(
+                    OwnerEvent.GIVE_BACK,
+                    owner == Owner.ADOPTED && after.adopter(key).isEmpty());
+            on(OwnerEvent.CLAIM, old == null);
+            on(OwnerEvent.ADOPT, owner == Owner.SHARED && after.adopter(key).isPresent());
+            if (winner == null) {
+                on(OwnerEvent.RELEASE, true);
+                release(requireNonNull(old));
+            } else {
+                meet(winner);
+                restoreShare(winner);
+                after = after.withPreset(key, owner.includesPerson());
+            }
         }
-    }
 
-    /** Whether a person has a share in a node that was claimed before. An adopted one loses that when its instance lets go of it. */
-    private boolean isPreset(Slot slot, Claim old) {
-        NodeKey key = slot.key();
-        if (detached.contains(key) && before.isOfServicesAlone(key) && !hand.claims(slot)) {
-            transferred.add(old);
-            return true;
+        private void noteOrder(@Nullable Claim winner) {
+            if (slot.at().schema().orderedByUser()) {
+                boolean changes = !Objects.equals(old, winner) || redeployed.contains(key);
+                ordered.merge(slot.list(), changes || hand.withdraws() || hand.restores(), Boolean::logicalOr);
+                if (changes) {
+                    movable.add(slot.at().id());
+                }
+            }
         }
-        return hand.claims(slot)
-                || (hand.bringsBack(slot) && !before.overridden().contains(key))
-                || (before.preset().contains(key)
-                        && ((hand.command().isUndoForAdapters()
-                                        && hand.undone().wasPreset(key).orElse(true))
-                                || before.adopter(key).stream().allMatch(this::staysClaimed)));
-    }
 
-    private boolean staysClaimed(Claim adopter) {
-        return after.adopter(adopter.node()).isPresent()
-                || after.on(adopter.node())
-                        .anyMatch(claim ->
-                                claim.by().instance().equals(adopter.by().instance()));
+        /** An undo gives the value back instead, unless the undone change has made the share. */
+        private boolean adopterLeaves() {
+            ServiceInstance adopter = before.adopter(key).orElseThrow().by().instance();
+            return after.adopter(key).isEmpty()
+                    && after.on(key).noneMatch(claim -> claim.by().instance().equals(adopter))
+                    && !(hand.command().isUndoForAdapters()
+                            && hand.undone().wasPreset(key).orElse(true));
+        }
+
+        /** What the command itself has written or deleted is left as it is. */
+        private void release(Claim last) {
+            if (value != null && !isEdited) {
+                ValueState state = owner == Owner.PERSON
+                        ? ValueState.SHARED
+                        : isOverridden ? ValueState.OVERRIDDEN : ValueState.SERVICE;
+                boolean isAutomatic =
+                        state == ValueState.OVERRIDDEN && hand.command().undo() == Command.Undo.AUTOMATIC;
+                carryOut(state, isAutomatic ? ValueEvent.AUTOMATIC_RELEASE : ValueEvent.RELEASE, last);
+            }
+        }
+
+        private void meet(Claim winner) {
+            after.rival(winner).ifPresent(other -> conflicts.add(new Conflict.WithService(slot, winner, other)));
+            if (owner.includesPerson()) {
+                checkAdoption(slot, winner);
+            }
+            ValueEvent event = event(winner);
+            if (event == ValueEvent.CHANGE && staysOutdated(winner)) {
+                after = after.withOutdated(key, true);
+            } else {
+                carryOut(state(), event, winner);
+                on(OwnerEvent.WITHDRAW, event == ValueEvent.WITHDRAW);
+            }
+        }
+
+        private ValueEvent event(Claim winner) {
+            if (slot.valueFor(winner).equals(value)) {
+                return ValueEvent.AGREE;
+            }
+            if (isEdited) {
+                boolean givesWay = hand.withdraws() || (owner.includesPerson() && !wantedTheSame(winner));
+                return value == null && givesWay ? ValueEvent.WITHDRAW : ValueEvent.EDIT;
+            }
+            if (isOverridden && hand.restores()) {
+                return ValueEvent.RESTORE;
+            }
+            return hand.command().isRecovery() && (state() == ValueState.SHARED || isBlocked())
+                    ? ValueEvent.RECOVER
+                    : ValueEvent.CHANGE;
+        }
+
+        private ValueState state() {
+            boolean isAdopted = old != null && !detached.contains(key) && (owner == Owner.ADOPTED || wasAdopted(key));
+            boolean isShared = owner.includesPerson() && !isAdopted && (value != null || isEdited);
+            return isOverridden ? ValueState.OVERRIDDEN : isShared ? ValueState.SHARED : ValueState.SERVICE;
+        }
+
+        private boolean wantedTheSame(Claim winner) {
+            return old != null && old.value().equals(winner.value());
+        }
+
+        /** Another rendering is written only when somebody asks for it, or changes the value anyway. */
+        private boolean staysOutdated(Claim winner) {
+            return before.outdated().contains(key) && wantedTheSame(winner) && !redeployed.contains(key);
+        }
+
+        /** Whether people have deleted its parent, or have a node in another case of its choice. */
+        private boolean isBlocked() {
+            return !hasParent()
+                    || slot.otherCases(hand.model()).stream()
+                            .anyMatch(other -> NormalizedNodes.findNode(hand.after(), other.id())
+                                    .isPresent());
+        }
+
+        private boolean hasParent() {
+            return after.winner(NodeKey.of(slot.holder())) != null
+                    || NormalizedNodes.findNode(
+                                    hand.after(),
+                                    PathResolver.logged(hand.model(), slot.holder())
+                                            .id())
+                            .isPresent();
+        }
+
+        private void carryOut(ValueState state, ValueEvent event, Claim claim) {
+            switch (OwnershipTable.outcome(state, event, key)) {
+                case STAYS -> {}
+                case WRITTEN -> write(claim);
+                case DELETED -> {
+                    released.add(slot);
+                    after.within(key)
+                            .findFirst()
+                            .ifPresent(below -> conflicts.add(
+                                    new Conflict.MissingParent(below, slot.at().path())));
+                }
+                case REFUSED ->
+                    conflicts.add(
+                            state == ValueState.OVERRIDDEN
+                                    ? new Conflict.Overridden(claim)
+                                    : new Conflict.WithPerson(slot, claim, requireNonNull(value)));
+                case NEEDS_OVERRIDE -> {
+                    overwritten.add(claim);
+                    after = after.withOverridden(key, true);
+                }
+                case DEFERRED -> after = after.withOverridden(key, true);
+            }
+        }
+
+        private void write(Claim winner) {
+            NodeKey above = NodeKey.of(slot.holder());
+            if (after.overridden().contains(above)) {
+                after = after.withOverridden(key, true);
+            } else if (after.outdated().contains(above)) {
+                conflicts.add(new Conflict.OutdatedParent(winner, slot.holder()));
+            } else if (hasParent()) {
+                writes.put(slot, winner);
+            } else {
+                conflicts.add(new Conflict.MissingParent(winner, slot.holder()));
+            }
+        }
+
+        /** An undo, a resume and the end of an override bring back the share that people had. */
+        private void restoreShare(Claim winner) {
+            Optional<Boolean> wasPreset = hand.undone().wasPreset(key);
+            // An entry stays in any case while people have values in it.
+            if (on(OwnerEvent.UNDO_SHARE, wasPreset.equals(Optional.of(false))) && !slot.hasChildren()) {
+                transferred.add(winner);
+            }
+            boolean returns = wasPreset.orElse(false)
+                    || (writes.containsKey(slot)
+                            && hand.removals().stream()
+                                    .anyMatch(removal -> removal.wasPreset(key).orElse(false)));
+            if (on(OwnerEvent.READOPT, returns && after.adopter(key).isPresent()) && old == null && value == null) {
+                readopted.add(key);
+            }
+        }
     }
 
     /** An adoption begins and ends only with the person's value in the target, not while that is overruled. */
@@ -133,42 +303,6 @@ final class Resolution {
         }
     }
 
-    private void meet(Slot slot, @Nullable Claim old, Claim winner) {
-        NodeKey key = slot.key();
-        String value = slot.valueIn(hand.after());
-        boolean isPreset = old == null ? value != null && !isOnlyOnTheWay(slot) : isPreset(slot, old);
-        after = after.withPreset(key, isPreset).withOverridden(key, false);
-        after.rival(winner).ifPresent(other -> conflicts.add(new Conflict.WithService(slot, winner, other)));
-        if (isPreset) {
-            checkAdoption(slot, winner);
-        }
-        if (!slot.valueFor(winner).equals(value)) {
-            settleDifference(slot, value, old, winner);
-        }
-        hand.undone().wasPreset(key).ifPresent(was -> restoreShare(slot, winner, was));
-        if (writes.containsKey(slot)
-                && hand.removals().stream()
-                        .anyMatch(removal -> removal.wasPreset(key).orElse(false))) {
-            restoreShare(slot, winner, true);
-        }
-        if (old == null && value == null && after.preset().contains(key)) {
-            readopted.add(key);
-        }
-    }
-
-    /** Makes a deleted value an adopted one again, or a detached one the instance's alone. */
-    private void restoreShare(Slot slot, Claim winner, boolean wasPreset) {
-        NodeKey key = winner.node();
-        if (wasPreset && after.adopter(key).isPresent()) {
-            after = after.withPreset(key, true);
-        } else if (!wasPreset && after.preset().contains(key)) {
-            after = after.withPreset(key, false);
-            if (!slot.hasChildren()) { // an entry stays in any case while people have values in it
-                transferred.add(winner);
-            }
-        }
-    }
-
     /** Whether a file has an entry only for a person's own values in it. */
     private boolean isOnlyOnTheWay(Slot slot) {
         return slot.hasChildren()
@@ -180,47 +314,5 @@ final class Resolution {
                 && after.within(slot.key())
                         .flatMap(claim -> Slot.of(hand.model(), claim.node()).stream())
                         .noneMatch(below -> !below.hasChildren() && below.valueIn(hand.after()) != null);
-    }
-
-    /** The target does not have what the winner wants. */
-    private void settleDifference(Slot slot, @Nullable String value, @Nullable Claim old, Claim winner) {
-        NodeKey key = slot.key();
-        boolean isPreset = after.preset().contains(key);
-        boolean isAdopted =
-                old != null && (before.adopter(key).isPresent() || winner.by().adopts()) && !detached.contains(key);
-        if (old != null && !Objects.equals(value, slot.valueIn(hand.before()))) {
-            if (value == null && (hand.withdraws() || (isPreset && !old.value().equals(winner.value())))) {
-                after = after.withPreset(key, false);
-                write(slot, winner);
-            } else {
-                overwritten.add(winner);
-                after = after.withOverridden(key, true);
-            }
-        } else if (before.overridden().contains(key) && !hand.restores()) {
-            after = after.withOverridden(key, true);
-        } else if (value != null
-                && isPreset
-                && !isAdopted
-                && !before.overridden().contains(key)) {
-            conflicts.add(new Conflict.WithPerson(slot, winner, value));
-        } else {
-            write(slot, winner);
-        }
-    }
-
-    private void write(Slot slot, Claim winner) {
-        Path holder = slot.holder();
-        NodeKey above = NodeKey.of(holder);
-        if (after.overridden().contains(above)) {
-            after = after.withOverridden(slot.key(), true);
-        } else if (after.winner(above) != null
-                || NormalizedNodes.findNode(
-                                hand.after(),
-                                PathResolver.logged(hand.model(), holder).id())
-                        .isPresent()) {
-            writes.put(slot, winner);
-        } else {
-            conflicts.add(new Conflict.MissingParent(winner, holder));
-        }
     }
 }

@@ -3,7 +3,6 @@ package dev.trimtab.feature.services.render;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Command;
@@ -18,8 +17,7 @@ record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
 
     /** A recovery from Git brings the roles in the same transaction, so the policy does not know them yet. */
     static boolean appliesTo(Command command) {
-        boolean isRecovery = command.source() == Source.GIT && command.undo() == Command.Undo.REQUESTED;
-        return command.undo() != Command.Undo.AUTOMATIC && !isRecovery;
+        return command.undo() != Command.Undo.AUTOMATIC && !command.isRecovery();
     }
 
     void requireMayWrite(Definition definition, TargetId target, Claim claim) {

@@ -43,8 +43,21 @@ final class RuleRun {
 
     /** @throws RenderException if the instance does not fit the template */
     ListMultimap<TargetId, Claim> claims() {
+        return claims(controls.modeOf(scope.instance()).equals("active"));
+    }
+
+    /** What it would claim if the instance were active; if that fails, what it had claimed until then. */
+    ListMultimap<TargetId, Claim> claimsIfActive() {
         try {
-            if (controls.modeOf(scope.instance()).equals("active")) {
+            return claims(true);
+        } catch (RenderException _) {
+            return claims;
+        }
+    }
+
+    private ListMultimap<TargetId, Claim> claims(boolean isActive) {
+        try {
+            if (isActive) {
                 scope.bind(rule.variable(), anchor);
                 run(rule.steps(), anchor, scope.name().target());
             }

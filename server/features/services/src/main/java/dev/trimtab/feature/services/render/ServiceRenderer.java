@@ -1,5 +1,12 @@
 package dev.trimtab.feature.services.render;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.candidate.Rendered;
@@ -25,6 +32,7 @@ import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,14 +47,14 @@ public final class ServiceRenderer implements Renderer {
     private final CatalogReader catalogs;
     private final Models models;
     private final Authorizer authorizer;
-    private final PresetRecords records;
+    private final MarkRecords records;
     private final ConfigStore store;
 
     public ServiceRenderer(CatalogReader catalogs, Models models, Authorizer authorizer, ConfigStore store) {
         this.catalogs = catalogs;
         this.models = models;
         this.authorizer = authorizer;
-        this.records = new PresetRecords(store);
+        this.records = new MarkRecords(store);
         this.store = store;
     }
 
@@ -71,13 +79,15 @@ public final class ServiceRenderer implements Renderer {
         Catalog before =
                 catalogs.in(workspace.before(TargetId.SYSTEM).orElseThrow().root());
         Catalog after = before;
+        SetMultimap<TargetId, NodeKey> redeployed = ImmutableSetMultimap.of();
         if (workspace.isDrafted(TargetId.SYSTEM)) {
             TargetDraft system = workspace.draft(TargetId.SYSTEM);
             if (!system.violations().isEmpty()) {
                 return Map.of(); // only a preview gets here
             }
             after = catalogs.in(system.after().root());
-            if (!before.definitions().equals(after.definitions())) {
+            redeployed = redeployed(workspace, after);
+            if (!before.definitions().equals(after.definitions()) || !redeployed.isEmpty()) {
                 requireAdministrator(workspace.command());
             } else if (before.offers().equals(after.offers())
                     && workspace.models().removed().isEmpty()
@@ -91,7 +101,32 @@ public final class ServiceRenderer implements Renderer {
                 after,
                 catalogs.compile(after, workspace.models()::find));
         change.requireValid();
-        return new Rendering(workspace, change, authorizer).run(records, store);
+        return new Rendering(workspace, change, authorizer).run(records, store, redeployed);
+    }
+
+    /** Writing a definition, even as it is, redeploys the service: these outdated nodes get their values. */
+    private static SetMultimap<TargetId, NodeKey> redeployed(Workspace workspace, Catalog catalog) {
+        List<Path> named = workspace.draft(TargetId.SYSTEM).namedPaths();
+        Set<String> services = Set.copyOf(Maps.filterValues(
+                        catalog.definitions(), definition -> named.stream().anyMatch(definition.entry()::contains))
+                .keySet());
+        SetMultimap<TargetId, NodeKey> nodes = HashMultimap.create();
+        catalog.offers().values().stream()
+                .filter(offer -> services.contains(offer.definition().name()))
+                .flatMap(offer -> offer.reachable().keySet().stream())
+                .distinct()
+                .forEach(target -> {
+                    Claims claims = workspace.claimsBefore(target);
+                    nodes.putAll(
+                            target,
+                            Sets.filter(
+                                    claims.outdated(),
+                                    node -> services.contains(requireNonNull(claims.winner(node))
+                                            .by()
+                                            .instance()
+                                            .service())));
+                });
+        return nodes;
     }
 
     /** A definition names a role, so whoever writes it has that role. */
@@ -123,7 +158,7 @@ public final class ServiceRenderer implements Renderer {
                                     all.getOrDefault(target, Claims.NONE).with(claim))));
         }
         all.replaceAll((target, claims) ->
-                withMarks(target, claims, committed.apply(target).orElseThrow()));
+                records.mark(target, claims, committed.apply(target).orElseThrow()));
         return all;
     }
 
@@ -134,19 +169,5 @@ public final class ServiceRenderer implements Renderer {
                 new RuleRun(offer, template, rule, inputs, anchor).claimsIfAny().forEach(action);
             }
         }
-    }
-
-    /** A node that is not as it is claimed was overridden. */
-    private Claims withMarks(TargetId target, Claims rendered, Configuration configuration) {
-        Claims claims = rendered;
-        for (NodeKey node : records.of(target)) {
-            claims = claims.withPreset(node, true);
-        }
-        for (Claim winner : rendered.within(Path.ROOT).toList()) {
-            Slot slot = Slot.of(configuration.served().model(), winner.node()).orElseThrow();
-            claims = claims.withOverridden(
-                    winner.node(), !slot.valueFor(winner).equals(slot.valueIn(configuration.root())));
-        }
-        return claims;
     }
 }

@@ -5,17 +5,24 @@ import static java.util.Objects.requireNonNull;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.model.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerChild;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /** A node that can be claimed, in the model of its target. */
 record Slot(NodeKey key, Instance at) {
@@ -77,5 +84,49 @@ record Slot(NodeKey key, Instance at) {
             path = path.parent();
         }
         return path;
+    }
+
+    /** The nodes that writing it would delete: those in the other cases of the choices on its way. */
+    List<Instance> otherCases(LoadedModel model) {
+        List<Instance> others = new ArrayList<>();
+        Path path = at.path();
+        for (SchemaNode node = at.schema(); !path.isRoot(); node = requireNonNull(node.parent())) {
+            path = path.parent();
+            for (SchemaNode sibling : inOtherCases(node)) {
+                others.add(PathResolver.logged(model, path.child(PathResolver.pathName(sibling))));
+            }
+        }
+        return others;
+    }
+
+    private static List<SchemaNode> inOtherCases(SchemaNode node) {
+        return node.choices().stream()
+                .flatMap(own -> requireNonNull(node.parent()).children().stream()
+                        .filter(sibling -> sibling.choices().stream()
+                                .anyMatch(other -> other.choice().equals(own.choice())
+                                        && !other.caseName().equals(own.caseName()))))
+                .toList();
+    }
+
+    /** The JSON of the node with a value as {@link #valueIn} gives it. Of an entry or a container, it has nothing but the keys. */
+    String json(String value) {
+        SchemaNode schema = at.schema();
+        NormalizedNode node = switch (at.id().getLastPathArgument()) {
+            case NodeWithValue<?> member -> LeafLists.node(schema, List.of(member.getValue()));
+            case NodeIdentifierWithPredicates entry ->
+                ImmutableNodes.newMapEntryBuilder()
+                        .withNodeIdentifier(entry)
+                        .withValue(entry.entrySet().stream()
+                                .<DataContainerChild>map(one -> ImmutableNodes.leafNode(one.getKey(), one.getValue()))
+                                .toList())
+                        .build();
+            default ->
+                isLeaf()
+                        ? ImmutableNodes.leafNode(schema.id(), schema.type().parse(value))
+                        : ImmutableNodes.newContainerBuilder()
+                                .withNodeIdentifier(schema.id())
+                                .build();
+        };
+        return JsonWriter.text(schema, node);
     }
 }

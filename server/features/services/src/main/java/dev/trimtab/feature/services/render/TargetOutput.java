@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Renderer;
@@ -49,7 +50,8 @@ final class TargetOutput {
     private final List<Transaction> removals;
     private final Set<Claim> added = new HashSet<>();
     private final Set<Claim> removed = new HashSet<>();
-    private boolean isOutdated = true;
+    private Set<NodeKey> redeployed = Set.of();
+    private boolean isDirty = true;
     private @Nullable Applied applied;
 
     private record Applied(HandChange hand, Set<NodeKey> touched, Resolution resolution, OutputWriter writer) {}
@@ -62,7 +64,7 @@ final class TargetOutput {
     }
 
     void remove(Claim claim) {
-        isOutdated = true;
+        isDirty = true;
         if (before.all().contains(claim)) {
             removed.add(claim);
         } else {
@@ -72,8 +74,13 @@ final class TargetOutput {
 
     /** Returns whether the target did not have the claim before the command. */
     boolean add(Claim claim) {
-        isOutdated = true;
+        isDirty = true;
         return !removed.remove(claim) && !before.all().contains(claim) && added.add(claim);
+    }
+
+    /** Has outdated nodes written. */
+    void redeploy(Set<NodeKey> nodes) {
+        redeployed = nodes;
     }
 
     /** Brings the target's draft up to the claims. Conflicts wait for the end, since a later rule may resolve them. */
@@ -81,16 +88,17 @@ final class TargetOutput {
         boolean isNeeded = applied != null
                 || !added.isEmpty()
                 || !removed.isEmpty()
+                || !redeployed.isEmpty()
                 || (!before.isEmpty() && workspace.isDrafted(target));
-        if (!isOutdated || !isNeeded || workspace.isRemoved(target)) {
+        if (!isDirty || !isNeeded || workspace.isRemoved(target)) {
             return;
         }
-        isOutdated = false;
+        isDirty = false;
         HandChange hand = applied == null ? HandChange.of(workspace, target, removals) : applied.hand();
-        SortedSet<NodeKey> touched = new TreeSet<>();
+        SortedSet<NodeKey> touched = new TreeSet<>(redeployed);
         Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within))
                 .forEach(claim -> touched.add(claim.node()));
-        var resolution = new Resolution(hand, before, claims(), detached(isDetached));
+        var resolution = new Resolution(hand, before, claims(), detached(isDetached), redeployed);
         touched.forEach(resolution::decide);
         var writer = new OutputWriter(hand, resolution);
         if (writer.hasWork() || applied != null) {
@@ -124,7 +132,7 @@ final class TargetOutput {
      *
      * @throws FailureException if a claim cannot be met
      */
-    Optional<Rendered> finish(Refusals refusals, PresetRecords records, Set<TargetId> referable) {
+    Optional<Rendered> finish(Refusals refusals, MarkRecords records, Set<TargetId> referable) {
         if (workspace.isRemoved(target)) {
             return before.isEmpty() ? Optional.empty() : Optional.of(ofRemoval(records));
         }
@@ -156,11 +164,39 @@ final class TargetOutput {
                 after,
                 changed(applied.touched(), after),
                 resolution.overwritten.isEmpty() ? withoutOutput(hand.model(), hand.edits()) : hand.edits(),
+                deferred(applied),
                 resolution.overwritten,
-                resolution.transferred.stream().map(Claim::node).toList(),
+                Stream.concat(resolution.transferred.stream().map(Claim::node), applied.writer().withDefaults.stream())
+                        .toList(),
                 sharesBefore(applied),
                 referable,
                 records.changes(workspace.command(), target, applied.touched(), before, after)));
+    }
+
+    /** Where a value is overridden, a change of its claims makes no edit. These lead from what was to come back to what is wanted now. */
+    private List<Edit> deferred(Applied last) {
+        Claims after = last.resolution().claims();
+        List<Edit> edits = new ArrayList<>();
+        for (NodeKey node :
+                Sets.filter(last.touched(), Sets.union(before.overridden(), after.overridden())::contains)) {
+            Slot.of(last.hand().model(), node).ifPresent(slot -> {
+                Optional<String> old = Optional.ofNullable(before.winner(node)).map(slot::valueFor);
+                Optional<String> now = Optional.ofNullable(after.winner(node))
+                        .map(slot::valueFor)
+                        .or(() -> Optional.ofNullable(
+                                slot.valueIn(workspace.draft(target).after().root())));
+                if (!old.equals(now)) {
+                    edits.add(
+                            now.isPresent()
+                                    ? new Edit.Put(
+                                            node.path(),
+                                            slot.json(now.get()),
+                                            old.map(slot::json).orElse(null))
+                                    : new Edit.Delete(node.path(), slot.json(old.orElseThrow())));
+                }
+            });
+        }
+        return edits;
     }
 
     /** Whether an entry has lost its last claim, and stays only for the values of people. */
@@ -199,7 +235,8 @@ final class TargetOutput {
 
     private boolean hasSameMarks(NodeKey node, Claims after) {
         return before.preset().contains(node) == after.preset().contains(node)
-                && before.overridden().contains(node) == after.overridden().contains(node);
+                && before.overridden().contains(node) == after.overridden().contains(node)
+                && before.outdated().contains(node) == after.outdated().contains(node);
     }
 
     /** Validation deletes the nodes whose {@code when} is false, so the result is compared with the claims. */
@@ -214,14 +251,14 @@ final class TargetOutput {
                 draft.edits().stream()
                         .filter(Edit.Delete.class::isInstance)
                         .flatMap(edit -> after.within(edit.path()))
-                        .filter(claim -> !after.overridden().contains(claim.node())));
+                        .filter(claim -> after.isMet(claim.node())));
         return Streams.concat(
                 last.resolution().conflicts.stream(),
                 last.writer().conflicts.stream(),
                 missing.map(Conflict.NotApplicable::new));
     }
 
-    private Rendered ofRemoval(PresetRecords records) {
+    private Rendered ofRemoval(MarkRecords records) {
         Renderer.Configuration last = workspace.before(target).orElseThrow();
         LoadedModel model = last.served().model();
         return new Rendered(
@@ -230,9 +267,15 @@ final class TargetOutput {
                 withoutOutput(model, TreeEdits.edits(Instance.root(model), last.root(), null)),
                 List.of(),
                 List.of(),
+                List.of(),
                 before.preset().stream().collect(Collectors.toMap(NodeKey::toString, _ -> true)),
                 Set.of(),
-                records.changes(workspace.command(), target, before.preset(), before, Claims.NONE));
+                records.changes(
+                        workspace.command(),
+                        target,
+                        Sets.union(before.preset(), before.overridden()),
+                        before,
+                        Claims.NONE));
     }
 
     /** An undo must not bring the values of services back as a person's. */

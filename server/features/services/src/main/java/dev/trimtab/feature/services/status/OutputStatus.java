@@ -22,7 +22,10 @@ final class OutputStatus {
     private final Map<ServiceInstance, Long> waiting = new TreeMap<>();
 
     private final SetMultimap<ServiceInstance, Claim> overruled = HashMultimap.create();
-    private final SetMultimap<ServiceInstance, Claim> overridden = HashMultimap.create();
+
+    /** The claims on nodes that are overridden or outdated. */
+    private final SetMultimap<ServiceInstance, Claim> unmet = HashMultimap.create();
+
     private Claims claims = Claims.NONE;
 
     /** @param outdated is told of each instance whose status may have changed */
@@ -53,7 +56,8 @@ final class OutputStatus {
         return old != null
                 && (isOverruled(old)
                         || before.overridden().contains(node)
-                                != claims.overridden().contains(node));
+                                != claims.overridden().contains(node)
+                        || before.isMet(node) != claims.isMet(node));
     }
 
     private boolean isOverruled(Claim claim) {
@@ -64,12 +68,12 @@ final class OutputStatus {
     private void note(Claim claim, long revision) {
         ServiceInstance instance = claim.by().instance();
         overruled.remove(instance, claim);
-        overridden.remove(instance, claim);
+        unmet.remove(instance, claim);
         if (isOverruled(claim) && claims.all().contains(claim)) {
             overruled.put(instance, claim);
         }
-        if (claims.overridden().contains(claim.node()) && claims.all().contains(claim)) {
-            overridden.put(instance, claim);
+        if (!claims.isMet(claim.node()) && claims.all().contains(claim)) {
+            unmet.put(instance, claim);
         }
         if (values(instance) > 0) {
             waiting.put(instance, revision);
@@ -105,8 +109,10 @@ final class OutputStatus {
         if (waiting.containsKey(instance)) {
             return status.orWorse(Status.PENDING);
         }
-        if (overridden.containsKey(instance)) {
-            return status.orWorse(Status.OVERRIDDEN);
+        if (unmet.containsKey(instance)) {
+            boolean isOutdated = unmet.get(instance).stream()
+                    .anyMatch(claim -> claims.outdated().contains(claim.node()));
+            return status.orWorse(isOutdated ? Status.OUTDATED : Status.OVERRIDDEN);
         }
         return overruled.containsKey(instance) ? status.orWorse(Status.OVERRULED) : status;
     }

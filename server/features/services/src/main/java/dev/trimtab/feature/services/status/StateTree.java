@@ -3,6 +3,7 @@ package dev.trimtab.feature.services.status;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
@@ -42,10 +43,11 @@ final class StateTree {
     }
 
     void put(Instance at, MapEntryNode configured, Status status) {
-        if (at.schema()
+        SchemaNode leaf = at.schema()
                 .descendant(Path.parse("/service/state/status"))
-                .filter(leaf -> !leaf.config())
-                .isEmpty()) {
+                .filter(one -> !one.config())
+                .orElse(null);
+        if (leaf == null) {
             return; // the model has the controls without the grouping
         }
         var entry = ImmutableNodes.newMapEntryBuilder().withNodeIdentifier(configured.name());
@@ -53,8 +55,13 @@ final class StateTree {
         entry.withChild(containers.computeIfAbsent(status, _ -> (DataContainerChild) TreeEdits.decode(
                 model,
                 PathResolver.logged(model, at.path().child("service")),
-                "{\"state\":{\"status\":\"" + status.word() + "\"}}")));
+                "{\"state\":{\"status\":\"" + known(status, leaf).word() + "\"}}")));
         TreeEdits.put(draft(), model, at, entry.build());
+    }
+
+    /** A model may bring an earlier revision of the grouping. */
+    private static Status known(Status status, SchemaNode leaf) {
+        return leaf.type().takes(status.word()) ? status : Status.NOT_VERIFIED;
     }
 
     void delete(Instance at) {

@@ -10,6 +10,7 @@ public enum Status {
     NOT_VERIFIED("There is no evidence that a backend has its values."),
     OVERRULED("A rule with a higher priority decides one of its values."),
     OVERRIDDEN("One of its values was changed by hand."),
+    OUTDATED("An earlier release rendered one of its values otherwise. Redeploy the service."),
     PENDING("A backend has not applied its values yet."),
     DRIFTED("A backend differs from its configuration."),
     UNREACHABLE("A backend cannot be reached."),

@@ -1,0 +1,81 @@
+package dev.trimtab.feature.services.render;
+
+import com.google.common.hash.Hashing;
+import dev.trimtab.core.candidate.Renderer;
+import dev.trimtab.core.claim.Claim;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.ownership.Overrides;
+import dev.trimtab.core.store.Codec;
+import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.store.Table;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Stores which claimed nodes a person has set too, and which are overridden. That is all of ownership that does not follow from the configurations. Thread-safe. */
+final class MarkRecords {
+    private final RecordStore store;
+    private final Table<String> preset;
+    private final Table<String> overridden;
+
+    MarkRecords(RecordStore store) {
+        this.store = store;
+        this.preset = new Table<>(store, "services/preset/", Codec.TEXT);
+        this.overridden = new Table<>(store, "services/overridden/", Codec.TEXT);
+    }
+
+    /** Adds the marks to claims that were just rendered. A node that differs is outdated, unless a person has changed it. */
+    Claims mark(TargetId target, Claims rendered, Renderer.Configuration configuration) {
+        Claims claims = rendered;
+        for (NodeKey node : nodes(preset, target)) {
+            claims = claims.withPreset(node, true);
+        }
+        Set<NodeKey> changed = nodes(overridden, target);
+        List<Overrides.Entry> withoutMarks = Overrides.withoutMarks(store, target);
+        for (Claim winner : rendered.within(Path.ROOT).toList()) {
+            NodeKey node = winner.node();
+            Slot slot = Slot.of(configuration.served().model(), node).orElseThrow();
+            if (!slot.valueFor(winner).equals(slot.valueIn(configuration.root()))) {
+                boolean isChanged = changed.contains(node)
+                        || Overrides.covering(withoutMarks, node.path()).isPresent();
+                claims = isChanged ? claims.withOverridden(node, true) : claims.withOutdated(node, true);
+            }
+        }
+        return claims;
+    }
+
+    private static Set<NodeKey> nodes(Table<String> table, TargetId target) {
+        return table.rows(target + "/").stream()
+                .map(row -> NodeKey.of(Path.parse(row.value())))
+                .collect(Collectors.toSet());
+    }
+
+    /** A record may still be on its way to the log. The store then refuses its change, and the command is built again. */
+    List<RecordChange> changes(Command command, TargetId target, Set<NodeKey> touched, Claims before, Claims after) {
+        List<RecordChange> changes = new ArrayList<>();
+        for (NodeKey node : command.dryRun() ? Set.<NodeKey>of() : touched) {
+            change(preset, target, node, before.preset(), after.preset()).ifPresent(changes::add);
+            change(overridden, target, node, before.overridden(), after.overridden())
+                    .ifPresent(changes::add);
+        }
+        return changes;
+    }
+
+    private static Optional<RecordChange> change(
+            Table<String> table, TargetId target, NodeKey node, Set<NodeKey> before, Set<NodeKey> after) {
+        if (before.contains(node) == after.contains(node)) {
+            return Optional.empty();
+        }
+        String id = target + "/" + Hashing.sha256().hashString(node.toString(), StandardCharsets.UTF_8);
+        return Optional.of(table.change(
+                id, table.find(id), Optional.of(node).filter(after::contains).map(NodeKey::toString)));
+    }
+}
