@@ -72,6 +72,7 @@
     <module>test/fixtures</module>
     <module>test/architecture</module>
     <module>test/models</module>
+    <module>test/sequences</module>
     <module>test/conformance</module>
     <module>test/compatibility</module>
     <module>test/bench</module>
