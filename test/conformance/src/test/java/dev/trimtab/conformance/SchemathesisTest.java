@@ -72,9 +72,17 @@ class SchemathesisTest {
         }
     }
 
-    /** A target that requests find something in; a write may have removed it. */
+    /** A target that requests find something in; a write may have removed it, or left it locked. */
     private static void addAcme() {
         try (var clients = server.clients()) {
+            clients.rest("GET", "/api/v1/pending-commits", "", "")
+                    .body()
+                    .path("commits")
+                    .forEach(commit -> clients.rest(
+                            "POST",
+                            "/api/v1/pending-commits/" + commit.path("id").asText() + "/confirm",
+                            "",
+                            ""));
             String acme = "{\"name\": \"acme\", \"model\": \"aether\", \"version\": \"2.1.0\"}";
             assertThat(clients.rest("POST", "/api/v1/targets", acme, "").status())
                     .isIn(201, 409);
