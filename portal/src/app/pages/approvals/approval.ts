@@ -14,7 +14,7 @@ import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
-import { STATUS } from './words';
+import { CALL_NEXT, STATUS } from './words';
 
 /** One request: its difference, who has decided, and what is to be done next. */
 @Component({
@@ -29,6 +29,7 @@ export class ApprovalPage {
   private readonly router = inject(Router);
   protected readonly session = inject(Session);
   protected readonly words = STATUS;
+  protected readonly callWords = CALL_NEXT;
   protected readonly approvers = approvers;
   protected readonly confirmWithin = signal<number | undefined>(undefined);
   protected readonly attempt = new Attempt();

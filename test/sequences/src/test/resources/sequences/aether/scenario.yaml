@@ -19,7 +19,7 @@ templates:
         when: card
         target: core
         path: /site[site-id=lab]/sim-card[sim-id={name}]
-        value: {imsi: "{card}", status: retired, display-name: "MTU {mtu}", keys: {k: "{k}", opc: "{k}"}}
+        value: {imsi: "{card}", status: retired, display-name: "MTU {mtu}", keys: {k: "{k}", opc: "{opc | k[not(../opc)]}"}}
       - name: copy
         for-each: $core/site/sim-card[sim-id = 'own' and $instance/filtered = 'true']/keys
         when: k

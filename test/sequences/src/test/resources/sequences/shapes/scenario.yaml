@@ -97,6 +97,8 @@ variables:
   protected: [router /port, router /port/mtu, router /rule, acme /item]
   foreign:
     - router /port[name=up]/vlan [10, 20]
+    - router /port[name=up]/vlan [5, 10]
+    - router /port[name=probe]/mtu 1500
     - router /port[name=$name]/speed 100
     - "router /rule[name=theirs] {action: permit}"
     - router /dns/search [theirs]

@@ -95,6 +95,10 @@ final class RequestActions {
             } else if (!request.path("byPerson").asBoolean()) {
                 lines.add("needs     two people, since a program has made it");
             }
+            if (request.path("call").asBoolean()
+                    && request.path("status").asText().equals("approved")) {
+                lines.add("next      its author makes the same call again");
+            }
             request.path("warnings").forEach(text -> lines.add("warning   " + Plain.of(text)));
             for (JsonNode one : request.path("decisions")) {
                 lines.add(((one.path("approves").asBoolean() ? "approved  " : "rejected  ") + Plain.of(one.path("by"))

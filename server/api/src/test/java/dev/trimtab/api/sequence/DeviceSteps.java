@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.history.Transaction;
@@ -16,6 +17,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +35,8 @@ final class DeviceSteps implements Steps {
 
     /** The part of it that nobody has taken over since. */
     private final SetMultimap<TargetId, NodeKey> kept = HashMultimap.create();
+
+    private final Map<NodeKey, String> theirs = new HashMap<>();
 
     @Override
     public void addTo(World given, Verbs verbs) {
@@ -53,16 +57,21 @@ final class DeviceSteps implements Steps {
         verbs.verb("expect-device", this::expect);
     }
 
-    /** Others keep off the leaf-lists of people: a further value there would be drift. */
+    /** Others keep off the leaf-lists of people, and change no intended value: that would be drift. */
     private void console(Step step) {
         Device device = world.device(step.target());
         Instance at = PathResolver.resolve(device.model(), step.path());
         NormalizedNode node =
                 ValueReader.readAnnotated(device.model(), at, step.value()).node();
         Set<NodeKey> added = Values.of(at, node).keySet();
-        if (added.stream().noneMatch(ofPeople(step.target()))) {
-            Set<NodeKey> intended = Values.of(world.snapshot(step.target())).keySet();
+        Map<NodeKey, String> present = Values.of(world.snapshot(step.target()));
+        if (added.stream().noneMatch(ofPeople(step.target()))
+                && Maps.difference(present, Values.of(at, node))
+                        .entriesDiffering()
+                        .isEmpty()) {
+            Set<NodeKey> intended = present.keySet();
             device.add(at, node);
+            theirs.putAll(Values.of(at, node));
             foreign.putAll(step.target(), Sets.difference(added, intended));
             kept.putAll(step.target(), Sets.difference(added, intended));
         }
@@ -127,7 +136,16 @@ final class DeviceSteps implements Steps {
         LoadedModel model = world.device(target).model();
         Map<NodeKey, String> intended = Values.of(world.snapshot(target));
         Map<NodeKey, String> actual = world.device(target).values();
-        kept.get(target).removeIf(ofPeople(target).or(intended::containsKey));
+        // What a service wants just as it is stays theirs.
+        Set<NodeKey> written = world.ofPeople(world.snapshot(target)).keySet();
+        Claims claims = world.claims(world.snapshot(target));
+        kept.get(target)
+                .removeIf(ofPeople(target)
+                        .or(written::contains)
+                        .or(node -> claims.overridden().contains(node)
+                                || claims.outdated().contains(node))
+                        .or(node -> intended.containsKey(node)
+                                && !intended.get(node).equals(theirs.get(node))));
 
         intended.forEach((node, value) -> BrokenInvariant.unless(
                 value.equals(actual.get(node)), "a device has what is intended", node + " is " + actual.get(node)));

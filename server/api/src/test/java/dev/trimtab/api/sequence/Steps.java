@@ -5,6 +5,9 @@ import java.util.List;
 
 /** The steps and invariants of one part of the product. A module registers its class as a service. Each world gets a new instance. */
 public interface Steps {
+    /** Tells NullAway that a method sets the fields. */
+    @interface Initializer {}
+
     /** Adds its verbs, and the patterns from which steps are drawn. */
     void addTo(World world, Verbs verbs);
 

@@ -263,6 +263,7 @@ public final class Filing {
     /** Git and workflows cannot ask, so their request is made here. They send the change again until it is decided. */
     FailureException refusal(Principal author, String comment, Referral needed, boolean isWhole) {
         Optional<Stored> known = same(author, needed)
+                .takeWhile(one -> one.status() != Status.COMMITTED) // a later approval has settled what came before
                 .filter(one -> one.status().isOpen() || one.status() == Status.REJECTED)
                 .findFirst();
         if (known.isPresent()) {

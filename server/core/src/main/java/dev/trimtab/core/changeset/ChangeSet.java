@@ -1,7 +1,6 @@
 package dev.trimtab.core.changeset;
 
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -51,14 +51,11 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
             secrets = Map.copyOf(secrets);
         }
 
-        private Change without(SecretEraser eraser) {
-            if (!operation.target().equals(eraser.target())) {
-                return this;
-            }
+        private Change erased(BiFunction<Operation, String, String> eraser) {
             Path path = operation.path();
             UnaryOperator<Value> erased = value -> value instanceof Value.Json(byte[] json, boolean strict)
                     ? new Value.Json(
-                            eraser.erase(path, new String(json, StandardCharsets.UTF_8))
+                            eraser.apply(operation, new String(json, StandardCharsets.UTF_8))
                                     .getBytes(StandardCharsets.UTF_8),
                             strict)
                     : value;
@@ -72,7 +69,7 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                             new Operation.Replace(target, path, erased.apply(value));
                         default -> operation;
                     },
-                    before == null ? null : eraser.erase(path, before));
+                    before == null ? null : eraser.apply(operation, before));
         }
 
         /** The same as somebody may see it. */
@@ -102,14 +99,14 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
     }
 
     /** The same with masks in the place of erased secrets. */
-    ChangeSet without(SecretEraser eraser) {
+    ChangeSet erased(BiFunction<Operation, String, String> eraser) {
         return new ChangeSet(
                 id,
                 title,
                 created,
                 edited,
                 next,
-                changes.stream().map(change -> change.without(eraser)).toList());
+                changes.stream().map(change -> change.erased(eraser)).toList());
     }
 
     /** What it takes of the store. */

@@ -10,7 +10,6 @@ import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
-import dev.trimtab.core.history.SecretEraser;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.store.ConfigStore;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +73,7 @@ public final class ChangeSets {
     }
 
     /** Takes secrets out of everybody's change sets, and gives the ids of those that had some. */
-    public List<String> erase(SecretEraser eraser, boolean dryRun) {
+    public List<String> erase(BiFunction<Operation, String, String> eraser, boolean dryRun) {
         return drafts.erase(eraser, dryRun);
     }
 

@@ -1,7 +1,7 @@
 package dev.trimtab.core.changeset;
 
 import com.google.common.base.Suppliers;
-import dev.trimtab.core.history.SecretEraser;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.store.Codec;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.RecordStore;
@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -133,14 +134,14 @@ final class Drafts {
     }
 
     /** Takes secrets out of the change sets of everybody, also of those that are over. Gives the ids of those that had some. */
-    List<String> erase(SecretEraser eraser, boolean dryRun) {
+    List<String> erase(BiFunction<Operation, String, String> eraser, boolean dryRun) {
         List<String> ids = new ArrayList<>();
         for (Row<ChangeSet> row : sets.rows()) {
-            byte[] erased = ChangeSetCodec.encode(row.value().without(eraser));
+            byte[] erased = ChangeSetCodec.encode(row.value().erased(eraser));
             if (!Arrays.equals(erased, ChangeSetCodec.encode(row.value()))) {
                 ids.add(id(row.id()));
                 if (!dryRun) {
-                    sets.update(row.id(), now -> now.map(set -> set.without(eraser)));
+                    sets.update(row.id(), now -> now.map(set -> set.erased(eraser)));
                 }
             }
         }

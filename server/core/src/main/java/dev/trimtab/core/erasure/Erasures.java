@@ -10,6 +10,7 @@ import dev.trimtab.core.changeset.ChangeSets;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.history.SecretEraser;
+import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.ownership.SecretFlows;
 import dev.trimtab.core.southbound.diff.Nodes;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +66,10 @@ public final class Erasures {
      * @param drafts the change sets, change requests and workflow instances that had them, in words
      * @param unread transactions in a model that is no longer served; what they have stays
      * @param copies the other places that had them, in words for the principal
+     * @param isShared whether the target still has an identifying secret at another place, so that its copies stay
      */
-    public record Found(List<Long> transactions, List<String> drafts, List<Long> unread, List<String> copies) {}
+    public record Found(
+            List<Long> transactions, List<String> drafts, List<Long> unread, List<String> copies, boolean isShared) {}
 
     public Erasures(
             ConfigStore store,
@@ -104,20 +108,22 @@ public final class Erasures {
     }
 
     /** Finds what {@link #erase} would erase, once the secrets have left the configuration. */
-    public Found find(Principal principal, TargetId target, List<Path> places) {
+    public Found find(Principal principal, TargetId target, List<Path> places, Predicate<Path> identifies) {
         requireNoOwner(principal, target, places);
         SecretSearch own = search(targets.require(target).snapshot(), places);
-        var finder = new SecretCopies(store, targets, models, own);
+        var finder = new SecretCopies(store, targets, models, own, identifies);
         return found(principal, own, copies(own, finder), finder);
     }
 
     /**
      * Erases the secrets at and below some places, and their copies. The places need not exist any more. After a failure, do it again.
      *
+     * @param identifies the leaves by whose values copies are recognised; no two owners share such a value
      * @throws FailureException with {@code FailedPrecondition} while a configuration or an owner has one of them, a backend may still have one, or a
      *     commit waits for its confirmation
      */
-    public synchronized Found erase(Principal principal, TargetId target, List<Path> places) {
+    public synchronized Found erase(
+            Principal principal, TargetId target, List<Path> places, Predicate<Path> identifies) {
         requireNoOwner(principal, target, places);
         TargetSnapshot present = targets.require(target).snapshot();
         transactions.confirmedCommits().requireUnlocked(principal, target);
@@ -129,14 +135,14 @@ public final class Erasures {
             throw refusal("backend " + backend + " has not applied revision " + own.gone
                     + ", which removes the secrets, so it may still have them; erase again when the target is in sync");
         });
-        var finder = new SecretCopies(store, targets, models, own);
+        var finder = new SecretCopies(store, targets, models, own, identifies);
         List<SecretSearch> copies = copies(own, finder);
         copies.forEach(copy -> requireErasable(principal, copy, finder));
 
         Found found = found(principal, own, copies, finder);
         // The copies go first, because only the original tells which values to look for.
         holder.erase(finder::masked, false);
-        changeRequests.erase(finder::maskedDifference, false);
+        draftsWithCopies(finder, false);
         copies.forEach(this::erase);
         erase(own);
         copies.forEach(this::requireStillGone);
@@ -266,9 +272,24 @@ public final class Erasures {
     }
 
     private List<String> drafts(SecretEraser eraser, boolean dryRun) {
-        return Stream.concat(
-                        changeSets.erase(eraser, dryRun).stream(), changeRequests.erase(eraser::erase, dryRun).stream())
+        List<String> sets = changeSets.erase(
+                (operation, json) ->
+                        operation.target().equals(eraser.target()) ? eraser.erase(operation.path(), json) : json,
+                dryRun);
+        return Stream.concat(sets.stream(), changeRequests.erase(eraser::erase, dryRun).stream())
                 .toList();
+    }
+
+    /** A draft can have the values at any place, also at one that no history has. */
+    private List<String> draftsWithCopies(SecretCopies finder, boolean dryRun) {
+        List<String> sets = changeSets.erase((_, json) -> finder.masked(json), dryRun);
+        List<String> requests = changeRequests.erase(
+                difference -> {
+                    Transaction masked = SecretEraser.withValues(difference, finder::masked);
+                    return Optional.of(masked).filter(one -> !one.equals(difference));
+                },
+                dryRun);
+        return Stream.concat(sets.stream(), requests.stream()).toList();
     }
 
     private Found found(Principal principal, SecretSearch own, List<SecretSearch> copies, SecretCopies finder) {
@@ -277,7 +298,7 @@ public final class Erasures {
                         all.stream()
                                 .flatMap(search -> search.erasers.stream())
                                 .flatMap(eraser -> drafts(eraser, true).stream()),
-                        changeRequests.erase(finder::maskedDifference, true).stream())
+                        draftsWithCopies(finder, true).stream())
                 .distinct()
                 .map(id -> "the change set or change request " + id);
         return new Found(
@@ -296,7 +317,8 @@ public final class Erasures {
                         .flatMap(copy -> copy.places.stream().map(leaf -> describe(principal, copy.target, leaf)))
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                finder.isShared());
     }
 
     private static FailureException refusal(String message) {

@@ -6,7 +6,6 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.history.ReverseHistory;
-import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.history.TransactionCodec;
 import dev.trimtab.core.ownership.SecretFlows;
 import dev.trimtab.core.store.ConfigStore;
@@ -28,17 +27,14 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
@@ -46,22 +42,23 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Finds the places from which services took a target's secrets, and those to which they copied them. Earlier claims are not stored, so it
- * compares values. A value that the target still has elsewhere, such as a code that many cards share, is no copy.
+ * compares {@linkplain SecretValues values}: a list entry has a copy if it has an identifying one.
  */
 final class SecretCopies {
-    /** A shorter word may equal a secret by chance. */
-    private static final Pattern WORD = Pattern.compile("\\p{Alnum}{8,}");
 
     private final ConfigStore store;
     private final Targets targets;
     private final Models models;
     private final SecretSearch original;
-    private final Supplier<Set<String>> values = Suppliers.memoize(this::collectValues);
+    private final Predicate<Path> identifies;
+    private final Supplier<SecretValues> values = Suppliers.memoize(this::collectValues);
+    private boolean isShared;
 
     /** The leaves of one target that have or had a copy, and the names of the models that it had then. */
     record Copies(Set<Path> leaves, Set<String> modelNames) {}
 
-    SecretCopies(ConfigStore store, Targets targets, Models models, SecretSearch original) {
+    SecretCopies(ConfigStore store, Targets targets, Models models, SecretSearch original, Predicate<Path> identifies) {
+        this.identifies = identifies;
         this.store = store;
         this.targets = targets;
         this.models = models;
@@ -72,7 +69,7 @@ final class SecretCopies {
         SortedMap<TargetId, Copies> found = new TreeMap<>();
         Set<TargetId> others = new TreeSet<>(Sets.union(flows.inputs(), flows.outputs()));
         others.remove(TargetId.SYSTEM);
-        for (TargetId target : others.isEmpty() || values.get().isEmpty() ? Set.<TargetId>of() : others) {
+        for (TargetId target : others.isEmpty() || values.get().identifying().isEmpty() ? Set.<TargetId>of() : others) {
             Copies copies = in(target, flows.inputs().contains(target));
             if (!copies.leaves().isEmpty()) {
                 found.put(target, copies);
@@ -83,81 +80,80 @@ final class SecretCopies {
 
     /** Whether a secret has one of the values. */
     boolean isCopy(Match secret) {
-        return texts(secret).anyMatch(values.get()::contains);
+        return texts(secret).anyMatch(values.get().all()::contains);
     }
 
-    /** The difference of a change request without the copies, which may be in no history; empty if it has none. */
-    Optional<Transaction> maskedDifference(Transaction difference) {
-        Transaction masked = difference;
-        for (Map.Entry<TargetId, TargetChange> change : difference.targets().entrySet()) {
-            List<Path> leaves = secrets(change.getValue())
-                    .filter(this::isCopy)
-                    .map(secret -> secret.instance().path())
-                    .distinct()
-                    .toList();
-            if (!leaves.isEmpty()) {
-                LoadedModel model =
-                        models.find(change.getValue().model()).orElseThrow().model();
-                masked = SecretSearch.eraser(change.getKey(), model, leaves, 0)
-                        .erase(masked)
-                        .orElse(masked);
-            }
-        }
-        return Optional.of(masked).filter(one -> !one.equals(difference));
+    String masked(String json) {
+        return values.get().masked(json);
     }
 
-    /** A text in which each word that is one of the values is masked. */
-    String masked(String text) {
-        return WORD.matcher(text)
-                .replaceAll(word ->
-                        values.get().contains(word.group().toLowerCase(Locale.ROOT)) ? Mask.TEXT : word.group());
+    /** Whether the target has an identifying value at another place too. Its copies cannot be told from those of that place, and stay. */
+    boolean isShared() {
+        var _ = values.get();
+        return isShared;
     }
 
-    private Set<String> collectValues() {
-        Set<String> found = new HashSet<>();
+    private SecretValues collectValues() {
+        var found = new SecretValues(new HashSet<>(), new HashSet<>());
         for (long index : original.transactions) {
             store.transaction(index).stream()
                     .flatMap(committed -> secrets(requireNonNull(
                             TransactionCodec.decode(committed).targets().get(original.target))))
                     .filter(secret -> original.covers(secret.instance().path()))
-                    .flatMap(SecretCopies::texts)
-                    .forEach(found::add);
+                    .forEach(secret -> {
+                        texts(secret).forEach(found.all()::add);
+                        texts(secret)
+                                .filter(_ -> identifies.test(secret.instance().path()))
+                                .forEach(found.identifying()::add);
+                    });
         }
         secrets(targets.require(original.target).snapshot())
                 .filter(secret -> !original.covers(secret.instance().path()))
                 .flatMap(SecretCopies::texts)
-                .forEach(found::remove);
+                .forEach(value -> isShared |= found.identifying().remove(value));
         return found;
+    }
+
+    /** The nearest list entry around a leaf, or else the root. */
+    private static Path entry(Path leaf) {
+        return Stream.iterate(leaf, Path::parent)
+                .filter(path ->
+                        path.isRoot() || !path.elements().getLast().keys().isEmpty())
+                .findFirst()
+                .orElseThrow();
     }
 
     private Copies in(TargetId target, boolean isInput) {
         var copies = new Copies(new HashSet<>(), new HashSet<>());
+        Set<Path> identified = new HashSet<>();
+        BiConsumer<Match, ModelId> note = (secret, model) -> {
+            copies.leaves().add(secret.instance().path());
+            copies.modelNames().add(model.name());
+            if (texts(secret).anyMatch(values.get().identifying()::contains)) {
+                identified.add(entry(secret.instance().path()));
+            }
+        };
         ReverseHistory.of(store, target, Long.MAX_VALUE).forEachRemaining(transaction -> {
             TargetChange change = requireNonNull(transaction.targets().get(target));
             Supplier<Predicate<Path>> isOutput = Suppliers.memoize(change::serviceOutput);
             if (isInput || change.requested().isPresent()) {
                 secrets(change)
-                        .filter(this::isCopy)
-                        .map(secret -> secret.instance().path())
-                        .filter(leaf -> isInput || isOutput.get().test(leaf))
-                        .forEach(leaf -> {
-                            copies.leaves().add(leaf);
-                            copies.modelNames().add(change.model().name());
-                        });
+                        .filter(secret -> isCopy(secret)
+                                && (isInput
+                                        || isOutput.get().test(secret.instance().path())))
+                        .forEach(secret -> note.accept(secret, change.model()));
             }
         });
+        // Its history may be gone.
         targets.find(target)
                 .map(TargetView::snapshot)
                 .filter(_ -> isInput)
-                .ifPresent(
-                        present -> { // its history may be gone
-                            secrets(present)
-                                    .filter(this::isCopy)
-                                    .forEach(secret -> copies.leaves()
-                                            .add(secret.instance().path()));
-                            copies.modelNames().add(present.model().id().name());
-                        });
-        copies.leaves().removeIf(leaf -> target.equals(original.target) && original.covers(leaf));
+                .ifPresent(present -> secrets(present)
+                        .filter(this::isCopy)
+                        .forEach(secret -> note.accept(secret, present.model().id())));
+        copies.leaves()
+                .removeIf(leaf ->
+                        !identified.contains(entry(leaf)) || (target.equals(original.target) && original.covers(leaf)));
         return copies;
     }
 

@@ -9,7 +9,7 @@ public interface SecretHolder {
     /**
      * Returns the names of what has a copy, and unless {@code dryRun} is set, erases the copies.
      *
-     * @param masking returns a text without the secrets
+     * @param masking returns a JSON text without the secrets
      * @throws dev.trimtab.engine.failure.FailureException with {@code FailedPrecondition} while a copy is still in use
      */
     List<String> erase(UnaryOperator<String> masking, boolean dryRun);

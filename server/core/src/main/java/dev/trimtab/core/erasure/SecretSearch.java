@@ -13,14 +13,12 @@ import dev.trimtab.core.store.Erasure;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Mask;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +53,8 @@ final class SecretSearch {
                 .map(ServedModel::model)
                 .filter(model ->
                         modelNames.contains(model.id().name()) && model.root().hasSecrets())
-                .forEach(model -> erasers.add(eraser(target, model, places, upTo)));
+                .forEach(model -> erasers.add(new SecretEraser(
+                        new Erasure(target, model.id(), List.copyOf(places), masks(model.root()), upTo))));
         ReverseHistory.of(store, target, upTo + 1).forEachRemaining(transaction -> {
             TargetChange change = requireNonNull(transaction.targets().get(target));
             if (erasers.stream().anyMatch(eraser -> eraser.erase(transaction).isPresent())) {
@@ -66,10 +65,6 @@ final class SecretSearch {
                 unread.add(transaction.index());
             }
         });
-    }
-
-    static SecretEraser eraser(TargetId target, LoadedModel model, Collection<Path> places, long upTo) {
-        return new SecretEraser(new Erasure(target, model.id(), List.copyOf(places), masks(model.root()), upTo));
     }
 
     private void noteFlows(Transaction transaction) {

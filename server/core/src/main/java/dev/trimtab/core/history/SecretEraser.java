@@ -1,5 +1,6 @@
 package dev.trimtab.core.history;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.store.CommittedTransaction;
@@ -12,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /** Puts the mask in the place of the secrets that an {@link Erasure} names. Everything else stays as it is, to the digit. Thread-safe. */
 public final class SecretEraser implements Eraser {
@@ -52,13 +55,33 @@ public final class SecretEraser implements Eraser {
         }
         Map<TargetId, TargetChange> targets = new HashMap<>(transaction.targets());
         targets.put(target(), erased);
-        return Optional.of(new Transaction(
+        return Optional.of(with(transaction, targets));
+    }
+
+    /** A transaction in which a function has rewritten the JSON of each edit. */
+    public static Transaction withValues(Transaction transaction, UnaryOperator<String> rewrite) {
+        UnaryOperator<List<Edit>> all = edits -> rewritten(edits, (_, json) -> rewrite.apply(json));
+        return with(
+                transaction,
+                Maps.transformValues(
+                        transaction.targets(),
+                        change -> new TargetChange(
+                                change.model(),
+                                change.revision(),
+                                all.apply(change.edits()),
+                                change.migrated(),
+                                change.requested().map(all),
+                                change.sharesBefore())));
+    }
+
+    private static Transaction with(Transaction transaction, Map<TargetId, TargetChange> targets) {
+        return new Transaction(
                 transaction.index(),
                 transaction.time(),
                 transaction.principal(),
                 transaction.comment(),
                 transaction.idempotencyKey(),
-                targets));
+                Map.copyOf(targets));
     }
 
     /** A value that stands at a path of the target, without the secrets. */
@@ -88,11 +111,16 @@ public final class SecretEraser implements Eraser {
     }
 
     private List<Edit> erase(List<Edit> edits) {
+        return rewritten(edits, this::erase);
+    }
+
+    private static List<Edit> rewritten(List<Edit> edits, BiFunction<Path, String, String> rewrite) {
         return edits.stream()
                 .<Edit>map(edit -> switch (edit) {
                     case Edit.Put(Path path, String json, var before) ->
-                        new Edit.Put(path, erase(path, json), before == null ? null : erase(path, before));
-                    case Edit.Delete(Path path, String before) -> new Edit.Delete(path, erase(path, before));
+                        new Edit.Put(
+                                path, rewrite.apply(path, json), before == null ? null : rewrite.apply(path, before));
+                    case Edit.Delete(Path path, String before) -> new Edit.Delete(path, rewrite.apply(path, before));
                 })
                 .toList();
     }

@@ -12,6 +12,7 @@ import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.southbound.backend.Remark;
+import dev.trimtab.core.southbound.diff.PriorValues;
 import dev.trimtab.core.southbound.drift.Adoption;
 import dev.trimtab.core.southbound.drift.DriftWatch;
 import dev.trimtab.core.southbound.reconcile.Backlog;
@@ -83,7 +84,8 @@ final class BackendController implements Controller {
             InstantSource clock,
             int reportedLeavesMax,
             ApplyObserver observer,
-            Function<TargetSnapshot, Claims> claims) {}
+            Function<TargetSnapshot, Claims> claims,
+            Function<BackendId, PriorValues> prior) {}
 
     BackendController(TargetSettings settings, String name, TargetState state, Shared shared) {
         this.id = new BackendId(settings.target(), name);
@@ -224,7 +226,8 @@ final class BackendController implements Controller {
                 shared.log(),
                 shared.clock(),
                 shared.observer(),
-                shared.claims());
+                shared.claims(),
+                shared.prior().apply(id));
         Backend backend = connect();
         var drift = new DriftWatch(context, backend, backlog, shared.adoption(), shared.environment());
         watch = drift;

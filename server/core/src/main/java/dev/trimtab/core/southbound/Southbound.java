@@ -9,6 +9,7 @@ import dev.trimtab.core.controller.Supervisor;
 import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Connector;
 import dev.trimtab.core.southbound.backend.Remark;
+import dev.trimtab.core.southbound.diff.PriorValues;
 import dev.trimtab.core.southbound.drift.Adoption;
 import dev.trimtab.core.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.southbound.drift.Drift;
@@ -21,6 +22,7 @@ import dev.trimtab.core.southbound.reconcile.Results;
 import dev.trimtab.core.southbound.state.InitialSync;
 import dev.trimtab.core.southbound.state.StateReports;
 import dev.trimtab.core.southbound.state.TargetState;
+import dev.trimtab.core.store.BackendId;
 import dev.trimtab.core.store.CommittedTransaction;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.Jumps;
@@ -77,6 +79,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final RevisionMarks marks;
     private final Jumps jumps;
     private final UnrestoredTargets unrestored;
+    private final Function<BackendId, PriorValues> prior;
     private final LongFunction<Optional<CommittedTransaction>> log;
     private final InitialSync initialSync = new InitialSync(Duration.ofSeconds(2));
     private final Map<TargetId, Running> running = new HashMap<>();
@@ -130,6 +133,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this.jumps = store.jumps();
         this.marks = new RevisionMarks(store, targets);
         this.log = store::transaction;
+        this.prior = backend -> new PriorValues(store, backend);
         this.releases = new Releases(store, targets, connector, mastership, this::retryAt);
         this.unrestored = new UnrestoredTargets(store, this::restart);
     }
@@ -424,7 +428,8 @@ public final class Southbound implements Backends, AutoCloseable {
                 clock,
                 reportedLeavesMax,
                 observer,
-                claims);
+                claims,
+                prior);
         List<BackendController> backends = settings.backends().keySet().stream()
                 .map(name -> new BackendController(settings, name, state, common))
                 .toList();

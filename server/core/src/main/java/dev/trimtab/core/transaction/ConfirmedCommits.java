@@ -41,7 +41,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -53,7 +52,9 @@ import org.slf4j.LoggerFactory;
 /** Confirms and cancels the commits that wait for it, and undoes them at their deadlines. Thread-safe. See ADR 80. */
 public final class ConfirmedCommits {
     private static final Logger log = LoggerFactory.getLogger(ConfirmedCommits.class);
-    private static final Principal TIMER = new Principal("rollback-timer", Set.of(), "configuration").as(Source.SERVER);
+    /** Its undo asks for no right. As an administrator it gets refusals with nothing hidden. */
+    private static final Principal TIMER = Principal.ofServer("rollback-timer", Source.SERVER);
+
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration RETRY = Duration.ofSeconds(5);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.southbound.backend.ApplyObserver;
 import dev.trimtab.core.southbound.backend.Backend;
+import dev.trimtab.core.southbound.diff.PriorValues;
 import dev.trimtab.core.southbound.reconcile.Backlog;
 import dev.trimtab.core.southbound.reconcile.LateSets;
 import dev.trimtab.core.southbound.reconcile.Mastership;
@@ -95,7 +96,8 @@ class RemovedTargetTest {
                     server.store()::transaction,
                     Clock.systemUTC(),
                     ApplyObserver.NONE,
-                    _ -> Claims.NONE);
+                    _ -> Claims.NONE,
+                    new PriorValues(server.store(), BackendId.of(SHOP)));
             backlog.signal();
 
             new Reconciler(context, backend, backlog, 1, () -> {}, () -> {}).run();

@@ -53,13 +53,14 @@ public final class VisibleEdits {
                 : Optional.of(new Edit.Put(path, after, before));
     }
 
-    /** A secret that has changed is told as such, although both of its values look the same. */
+    /** A secret that has changed is told as such, although both of its values look the same. They are the same once they are erased. */
     private boolean changesSecret(Instance at, Edit edit) {
         if (!at.schema().hasSecrets() || !(edit instanceof Edit.Put put)) {
             return false;
         }
         var revealing = new VisibleEdits(model, visibility.revealing());
-        return !Objects.equals(revealing.cut(at, put.before()), revealing.cut(at, put.json()));
+        return put.json().equals(put.before())
+                || !Objects.equals(revealing.cut(at, put.before()), revealing.cut(at, put.json()));
     }
 
     private @Nullable String cut(Instance at, @Nullable String json) {

@@ -177,7 +177,7 @@ class ErasureTest {
             var ownership =
                     new Ownership(store, service.claims(), new ReadService(targets, ALL), ALL, Clock.systemUTC());
             assertThat(new Erasures(store, services, new ChangeRequests(services), ownership, (_, _) -> List.of())
-                            .erase(ADMIN, SAFE, List.of(box))
+                            .erase(ADMIN, SAFE, List.of(box), _ -> true)
                             .transactions())
                     .hasSize(2);
         }

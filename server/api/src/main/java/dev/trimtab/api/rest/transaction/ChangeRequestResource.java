@@ -110,9 +110,10 @@ public record ChangeRequestResource(
                     .asException();
         }
         if (draft == null || !(request.reviewerCommits() || request.author().equals(principal.subject()))) {
-            throw new Failure.FailedPrecondition(
-                            request.author() + " commits request " + request.id() + " once it is approved"
-                                    + (draft == null ? ", by sending the same " + request.noun() + " again" : ""))
+            throw new Failure.FailedPrecondition(request.author() + (request.callsAction() ? " uses" : " commits")
+                            + " request " + request.id()
+                            + (view.status() == ChangeRequest.Status.APPROVED ? "" : " once it is approved")
+                            + (draft == null ? ", by sending the same " + request.noun() + " again" : ""))
                     .asException();
         }
         sets.commit(ctx, principal, draft.id(), request.comment());

@@ -8,6 +8,7 @@ import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
@@ -30,6 +31,18 @@ public final class DeviceReads {
     List<Reading> at(Instance node) throws BackendRefusedException, BackendUnavailableException {
         List<Reading> answer = read(node.path());
         return answer.isEmpty() ? read(aroundOrderedLists(node)) : answer;
+    }
+
+    /** What the device has at some paths, asked with one question. */
+    PresentTree around(List<Path> paths, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        Path around = paths.getFirst();
+        for (Path path : paths) {
+            while (!around.contains(path)) {
+                around = around.parent();
+            }
+        }
+        return PresentTree.of(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
     }
 
     /** See {@link Backend#readsExactly}. */

@@ -112,7 +112,7 @@ final class ForeignConfig {
     }
 
     /** In OpenConfig's lists an entry without {@code config} is only state. Its key shows all the same. */
-    private static boolean mayBeState(SchemaNode list) {
+    static boolean mayBeState(SchemaNode list) {
         return list.children().stream()
                 .anyMatch(child -> child.kind() == SchemaNode.Kind.CONTAINER
                         && Set.of("config", "state").contains(child.name()));
@@ -139,11 +139,11 @@ final class ForeignConfig {
         }
         List<Value> values = value instanceof Value.Sequence(var many) ? many : List.of(value);
         try {
-            return leaf.defaults()
-                    .equals(values.stream()
-                            .map(one -> leaf.type()
-                                    .canonical(leaf.type().normalize(leaf.type().fromValue(one))))
-                            .toList());
+            List<String> texts = values.stream()
+                    .map(one -> leaf.type()
+                            .canonical(leaf.type().normalize(leaf.type().fromValue(one))))
+                    .toList();
+            return Nodes.areDefault(leaf, texts);
         } catch (InvalidValueException e) {
             return false;
         }

@@ -53,8 +53,12 @@ public final class Nodes {
         }
         Stream<? extends NormalizedNode> values =
                 node instanceof LeafSetNode<?> leafList ? leafList.body().stream() : Stream.of(node);
-        List<String> texts =
-                values.map(value -> schema.type().canonical(value.body())).toList();
+        return areDefault(
+                schema,
+                values.map(value -> schema.type().canonical(value.body())).toList());
+    }
+
+    static boolean areDefault(SchemaNode schema, List<String> texts) {
         return schema.orderedByUser()
                 ? schema.defaults().equals(texts)
                 : Set.copyOf(schema.defaults()).equals(Set.copyOf(texts));

@@ -1,5 +1,6 @@
 package dev.trimtab.core.southbound.diff;
 
+import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -10,10 +11,12 @@ import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 
@@ -28,12 +31,22 @@ public final class OwnDeletes {
     private final List<TargetSnapshot> held;
     private final TargetSnapshot intended;
     private final SharedLeafLists leafLists;
+    /** The nodes that others had put there first, and all above them. */
+    private final Set<Path> prior = new HashSet<>();
+
     private final List<Match> rests = new ArrayList<>();
     private final Set<Path> paths = new LinkedHashSet<>();
     private final Set<Path> leftBehind = new LinkedHashSet<>();
 
     /** @param held every configuration of which the backend may have something */
-    OwnDeletes(DeviceReads device, List<TargetSnapshot> held, TargetSnapshot intended, SharedLeafLists leafLists) {
+    OwnDeletes(
+            DeviceReads device,
+            List<TargetSnapshot> held,
+            TargetSnapshot intended,
+            SharedLeafLists leafLists,
+            Set<NodeKey> givenBack) {
+        givenBack.forEach(node -> Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent)
+                .forEach(prior::add));
         this.leafLists = leafLists;
         this.device = device;
         this.held = held;
@@ -98,7 +111,9 @@ public final class OwnDeletes {
             boolean isNeeded = others != null
                     && at.schema().mandatory()
                     && at.schema().choices().isEmpty();
+            boolean isTheirs = prior.contains(path) && !(node.node() instanceof LeafSetNode<?>);
             if (!isNeeded
+                    && !isTheirs
                     && !at.schema().isKey()
                     && !repeatsKey(node)
                     && !leafLists.isInPlace(path)
@@ -110,7 +125,9 @@ public final class OwnDeletes {
         }
         Predicate<Path> used = others;
         if (at.isEntry() || at.schema().presence()) {
-            used = others == null ? ForeignConfig.in(at, before.model(), held, device) : others;
+            used = others == null
+                    ? ForeignConfig.in(at, before.model(), held, device).or(prior::contains)
+                    : others;
             if (!used.test(path)) {
                 paths.add(path);
                 return;

@@ -1,6 +1,6 @@
 package dev.trimtab.core.southbound.diff;
 
-import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendChange.Update;
@@ -42,16 +42,17 @@ public final class SharedDeviceDiff {
             Backend backend,
             List<TargetSnapshot> held,
             TargetSnapshot intended,
-            Claims claims,
+            PriorValues.Basis basis,
             List<Path> places,
             boolean hasHeld)
             throws BackendRefusedException, BackendUnavailableException {
         this.device = new DeviceReads(backend);
-        var leafLists = new SharedLeafLists(device, held);
+        Set<NodeKey> givenBack = PriorValues.update(basis, intended, places, device);
+        var leafLists = new SharedLeafLists(device, held, givenBack);
         this.held = held;
-        this.intended = leafLists.addTo(intended, claims, places);
+        this.intended = leafLists.addTo(intended, basis.claims(), places);
         this.hasHeld = hasHeld;
-        this.deletes = new OwnDeletes(device, held, this.intended, leafLists);
+        this.deletes = new OwnDeletes(device, held, this.intended, leafLists, givenBack);
         for (Path place : places) {
             add(place);
         }
@@ -64,9 +65,9 @@ public final class SharedDeviceDiff {
      * @throws BackendRefusedException when entries cannot be moved without losing what others have configured
      */
     public static SharedDeviceDiff whole(
-            List<TargetSnapshot> held, TargetSnapshot intended, Claims claims, Backend backend)
+            List<TargetSnapshot> held, TargetSnapshot intended, PriorValues.Basis basis, Backend backend)
             throws BackendRefusedException, BackendUnavailableException {
-        return new SharedDeviceDiff(backend, held, intended, claims, List.of(Path.ROOT), false);
+        return new SharedDeviceDiff(backend, held, intended, basis, List.of(Path.ROOT), false);
     }
 
     /**
@@ -77,10 +78,14 @@ public final class SharedDeviceDiff {
      * @throws BackendRefusedException as {@link #whole}
      */
     public static SharedDeviceDiff between(
-            List<TargetSnapshot> held, TargetSnapshot intended, Claims claims, List<Path> touched, Backend backend)
+            List<TargetSnapshot> held,
+            TargetSnapshot intended,
+            PriorValues.Basis basis,
+            List<Path> touched,
+            Backend backend)
             throws BackendRefusedException, BackendUnavailableException {
         List<Path> places = ChangedPaths.places(intended.model(), touched, list -> placesEntries(held, intended, list));
-        return new SharedDeviceDiff(backend, held, intended, claims, ChangedPaths.outermost(places), true);
+        return new SharedDeviceDiff(backend, held, intended, basis, ChangedPaths.outermost(places), true);
     }
 
     /** The values of others are written back first, so that another case of their choice wins. Those in moved entries come after the entry. */

@@ -1,6 +1,10 @@
 package dev.trimtab.core.southbound.diff;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.WithoutServices;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
@@ -10,7 +14,6 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -33,10 +36,15 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public final class SharedLeafLists {
     private final DeviceReads device;
     private final List<TargetSnapshot> held;
+    private final SetMultimap<Path, String> prior = HashMultimap.create();
     private final Set<Path> inPlace = new HashSet<>();
 
-    /** @param held every configuration of which the device may have something */
-    SharedLeafLists(DeviceReads device, List<TargetSnapshot> held) {
+    /**
+     * @param held every configuration of which the device may have something
+     * @param givenBack the nodes in those that others had put there first
+     */
+    SharedLeafLists(DeviceReads device, List<TargetSnapshot> held, Set<NodeKey> givenBack) {
+        givenBack.forEach(node -> node.value().ifPresent(value -> prior.put(node.path(), Notation.plain(value))));
         this.device = device;
         this.held = held;
     }
@@ -93,15 +101,10 @@ public final class SharedLeafLists {
     /** One question for all of them. Empty if the device does not tell, and was sent the same values before. */
     private Optional<PresentTree> read(List<Match> lists, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        Path around = lists.getFirst().instance().path();
-        for (Match list : lists) {
-            while (!around.contains(list.instance().path())) {
-                around = around.parent();
-            }
-        }
+
         try {
-            return Optional.of(PresentTree.of(
-                    intended.model(), device.at(PathResolver.resolve(intended.model(), around)), intended.root()));
+            return Optional.of(device.around(
+                    lists.stream().map(list -> list.instance().path()).toList(), intended));
         } catch (BackendRefusedException e) {
             for (Match list : lists) {
                 if (held.stream()
@@ -120,7 +123,7 @@ public final class SharedLeafLists {
     /** The values of others keep their positions. Ours take the other positions, in our order, and then come last. */
     private Edit merged(Match ours, NormalizedNode theirs) {
         Instance at = ours.instance();
-        Set<String> sent = sent(at, held);
+        Set<String> sent = ours(at);
         Set<String> wanted = texts(at.schema(), ours.node()).collect(Collectors.toSet());
         Iterator<?> next = values(ours.node()).iterator();
         List<Object> all = new ArrayList<>();
@@ -151,7 +154,7 @@ public final class SharedLeafLists {
             return PresentTree.of(model, device.at(list), null)
                     .tree()
                     .readNode(list.id())
-                    .flatMap(node -> ofOthers(new Match(list, node), held));
+                    .flatMap(node -> without(new Match(list, node), ours(list)));
         } catch (BackendRefusedException e) {
             return Optional.empty();
         }
@@ -159,8 +162,15 @@ public final class SharedLeafLists {
 
     /** The values of a device's leaf-list that are in none of our configurations. */
     static Optional<NormalizedNode> ofOthers(Match list, List<TargetSnapshot> ours) {
+        return without(list, sent(list.instance(), ours));
+    }
+
+    private Set<String> ours(Instance list) {
+        return Sets.difference(sent(list, held), prior.get(list.path()));
+    }
+
+    private static Optional<NormalizedNode> without(Match list, Set<String> sent) {
         SchemaNode schema = list.instance().schema();
-        Set<String> sent = sent(list.instance(), ours);
         List<?> others = values(list.node())
                 .filter(value -> !sent.contains(text(schema, value)))
                 .toList();

@@ -7,6 +7,7 @@ import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.diff.ChangeParts;
 import dev.trimtab.core.southbound.diff.Difference;
+import dev.trimtab.core.southbound.diff.PriorValues;
 import dev.trimtab.core.southbound.diff.SharedDeviceDiff;
 import dev.trimtab.core.southbound.state.Observation;
 import dev.trimtab.core.southbound.state.SystemsBehind;
@@ -49,7 +50,7 @@ final class ChangePlanner {
     Plan whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
         if (!connection.exclusive()) {
             return plan(SharedDeviceDiff.whole(
-                    distinct(held.snapshots(), lateSets.remembered()), intended, context.claimsOn(intended), backend));
+                    distinct(held.snapshots(), lateSets.remembered()), intended, basis(intended), backend));
         }
         BackendChange change = Difference.whole(term, intended);
         return new Plan(
@@ -82,7 +83,7 @@ final class ChangePlanner {
     Plan difference(List<TargetSnapshot> from, TargetSnapshot intended, List<Path> touched)
             throws BackendRefusedException, BackendUnavailableException {
         if (!connection.exclusive()) {
-            return plan(SharedDeviceDiff.between(from, intended, context.claimsOn(intended), touched, backend));
+            return plan(SharedDeviceDiff.between(from, intended, basis(intended), touched, backend));
         }
         BackendChange change = Difference.between(term, from, intended, touched);
         return new Plan(
@@ -100,6 +101,14 @@ final class ChangePlanner {
 
     boolean isAdapter() throws BackendUnavailableException {
         return SystemsBehind.areToldWith(Observation.modules(backend));
+    }
+
+    private PriorValues.Basis basis(TargetSnapshot intended) throws BackendUnavailableException {
+        return new PriorValues.Basis(
+                context.prior(),
+                distinct(held.snapshots(), lateSets.remembered()),
+                held.confirmed().isEmpty(),
+                context.claimsOn(intended));
     }
 
     private Plan plan(SharedDeviceDiff amendment) {

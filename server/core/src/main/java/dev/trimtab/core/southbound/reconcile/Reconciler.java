@@ -12,6 +12,7 @@ import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Inspection;
 import dev.trimtab.core.southbound.backend.RollbackTimer;
 import dev.trimtab.core.southbound.diff.Nodes;
+import dev.trimtab.core.southbound.diff.PriorValues;
 import dev.trimtab.core.southbound.reconcile.ChangePlanner.Plan;
 import dev.trimtab.core.southbound.state.Accounting;
 import dev.trimtab.core.southbound.state.StateReport;
@@ -161,7 +162,8 @@ public final class Reconciler implements Runnable {
             LongFunction<Optional<CommittedTransaction>> log,
             InstantSource clock,
             ApplyObserver observer,
-            Function<TargetSnapshot, Claims> claims) {
+            Function<TargetSnapshot, Claims> claims,
+            PriorValues prior) {
         /** They are not known while a model that services need is being loaded. */
         public Claims claimsOn(TargetSnapshot snapshot) throws BackendUnavailableException {
             try {

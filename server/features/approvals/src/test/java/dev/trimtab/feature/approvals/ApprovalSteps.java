@@ -1,5 +1,7 @@
 package dev.trimtab.feature.approvals;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.api.identity.Account;
@@ -44,6 +46,7 @@ public final class ApprovalSteps implements Steps {
     private final Map<TargetId, Map<NodeKey, String>> judged = new HashMap<>();
 
     @Override
+    @Initializer
     public void addTo(World given, Verbs verbs) {
         world = given;
         verbs.verb(
@@ -55,7 +58,7 @@ public final class ApprovalSteps implements Steps {
                         () -> rule().isMissingNode(),
                         "protect $protected",
                         "protect $protected",
-                        "set $instance $order ; override $place ; $emergency ; protect $protected ; merge $edit ; wait 30")
+                        "set $instance $order ; override $place ; $emergency ; protect $place ; merge $tuning ; wait 30")
                 .drawIf(() -> !rule().isMissingNode(), "delete system " + RULE);
         verbs.verb("approve", _ -> decide(true))
                 .verb("reject", _ -> decide(false))
@@ -121,15 +124,15 @@ public final class ApprovalSteps implements Steps {
 
     /** The end of an override may bring back what was judged. */
     private void check(Transaction transaction, TargetId target, Place place) {
-        TargetChange change = transaction.targets().get(target);
+        TargetChange change = requireNonNull(transaction.targets().get(target));
         boolean isRestoring = transaction.principal().equals("services");
         for (Edit edit : change.edits()) {
             Values.changedBy(edit, world.model(change))
                     .forEach((node, value) -> BrokenInvariant.unless(
                             !place.covers(node.path())
                                     || (isRestoring
-                                            && value.equals(Optional.ofNullable(
-                                                    judged.get(target).get(node)))),
+                                            && value.equals(Optional.ofNullable(judged.getOrDefault(target, Map.of())
+                                                    .get(node)))),
                             "a protected value changes only with an approval",
                             transaction.principal() + " makes " + node + " " + value.orElse("absent")));
         }

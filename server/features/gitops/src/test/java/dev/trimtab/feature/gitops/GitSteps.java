@@ -47,6 +47,7 @@ public final class GitSteps implements Steps {
     private File bare;
 
     @Override
+    @Initializer
     public void addTo(World given, Verbs verbs) {
         world = given;
         bare = world.folder().resolve("origin.git").toFile();

@@ -47,6 +47,7 @@ public final class ServiceSteps implements Steps {
     private final Map<TargetId, Set<NodeKey>> lastNodes = new HashMap<>();
 
     @Override
+    @Initializer
     public void addTo(World given, Verbs verbs) {
         world = given;
         verbs.draw(

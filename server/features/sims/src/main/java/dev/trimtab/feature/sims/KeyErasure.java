@@ -55,7 +55,7 @@ final class KeyErasure implements ActionHandler {
 
     private static final List<String> REMAINS = List.of(
             "Backups that were taken before still have the keys, and a restore of one brings them back. Take a new backup, and delete the earlier ones.",
-            "If the target is in Git, earlier commits have the keys, sealed. Whoever has the repository and the sealing key can read them, and a git revert brings them back.",
+            "If the target is in Git, earlier commits and open branches have the keys, sealed. Whoever has the repository and the sealing key can read them, and a git revert or a merge brings them back.",
             "A core keeps keys that Trimtab does not know as its own: those that it had before the import, or got after a backup that was since restored. Delete such subscribers at the core.",
             "The Raft log of each node has them, encrypted, until it is compacted. It is in no backup, and no request reads it.");
 
@@ -119,15 +119,27 @@ final class KeyErasure implements ActionHandler {
         var cards = new ErasedCards(visible, site, new CardHistory(services.store(), target));
         cards.choose(
                 call.input().path("card").valueStream().map(JsonNode::asText).toList());
-        boolean isConfirmed = !isDryRun(call);
-        if (isConfirmed) {
-            services.erasures().requireNoOwner(principal, target, cards.places());
-            removeSecrets(principal, target, cards.configured());
+        Erasures erasures = services.erasures();
+        if (isDryRun(call)) {
+            return output(false, cards, erasures.find(principal, target, cards.places(), KeyErasure::isK));
         }
-        Erasures.Found found = isConfirmed
-                ? services.erasures().erase(principal, target, cards.places())
-                : services.erasures().find(principal, target, cards.places());
-        return output(isConfirmed, cards, found);
+        erasures.requireNoOwner(principal, target, cards.places());
+        removeSecrets(principal, target, cards.configured());
+        try {
+            return output(true, cards, erasures.erase(principal, target, cards.places(), KeyErasure::isK));
+        } catch (FailureException e) {
+            throw e.failure() instanceof Failure.FailedPrecondition(String why, var _)
+                            && !cards.configured().isEmpty()
+                    ? new Failure.FailedPrecondition(
+                                    "the keys have left the configuration, and are not erased yet: " + why)
+                            .asException()
+                    : e;
+        }
+    }
+
+    /** Many cards may share an OP or an OPc, and an MSISDN is given out again. */
+    private static boolean isK(Path leaf) {
+        return leaf.elements().getLast().name().equals("k");
     }
 
     /** An ordinary change, so that rights, approvals, locks and Git have their say, and the core is told. */
@@ -161,8 +173,10 @@ final class KeyErasure implements ActionHandler {
             return services.transactions().commit(command);
         } catch (FailureException e) {
             if (e instanceof BlockedException || e.failure() instanceof Failure.ApprovalRequired) {
-                throw new Failure.FailedPrecondition("the keys cannot be removed from the configuration: "
-                                + e.failure().message()
+                String why = e.failure() instanceof Failure.ApprovalRequired
+                        ? "that needs an approval"
+                        : e.failure().message();
+                throw new Failure.FailedPrecondition("the keys cannot be removed from the configuration: " + why
                                 + ". Delete keys and msisdn of the cards in the usual way, then erase again")
                         .asException();
             }
@@ -185,6 +199,10 @@ final class KeyErasure implements ActionHandler {
                         .map(place ->
                                 place + " has or had the same IMSI, and still has keys. Retire and erase it too."),
                 remains);
+        if (found.isShared()) {
+            remains.add(
+                    "Another card has the same K. It keeps it, and so do the copies in services, drafts and workflows.");
+        }
         if (!found.unread().isEmpty()) {
             remains.add("Transactions in a model that is no longer served were not read: "
                     + found.unread().size() + ".");
@@ -197,7 +215,7 @@ final class KeyErasure implements ActionHandler {
         List<String> all = texts.toList();
         all.stream().limit(LISTED_MAX).forEach(list::add);
         if (all.size() > LISTED_MAX) {
-            list.add("and " + (all.size() - LISTED_MAX) + " more after entry " + list.size());
+            list.add((all.size() - LISTED_MAX) + " more of that kind");
         }
     }
 }

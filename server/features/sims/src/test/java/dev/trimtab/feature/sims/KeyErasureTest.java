@@ -100,6 +100,17 @@ final class KeyErasureTest extends SimsFixture {
     }
 
     @Test
+    void changeOfAKeyStaysInTheHistory() {
+        ok(rest.put(CARD + "/keys/k", "'" + "b1".repeat(16) + "'"));
+        String change = "/api/v1/transactions/" + rest.store.lastIndex();
+        retire();
+
+        ok(erase(FIRST));
+
+        assertThat(ok(rest.get(change)).toString()).contains("keys/k");
+    }
+
+    @Test
     void cardThatWasMovedIsErasedUnderEachName() {
         ok(rest.delete(CARD));
         ok(rest.post(

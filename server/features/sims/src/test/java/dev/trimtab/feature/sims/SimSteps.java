@@ -30,6 +30,7 @@ public final class SimSteps implements Steps {
     private World world;
 
     @Override
+    @Initializer
     public void addTo(World given, Verbs verbs) {
         world = given;
         verbs.verb("erase", this::erase)
