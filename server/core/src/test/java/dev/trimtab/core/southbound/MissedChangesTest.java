@@ -57,7 +57,8 @@ class MissedChangesTest {
                 shops(i -> TestServer.update(TargetId.SYSTEM, "/system/targets/target[name=shop-" + i + "]", """
                 {"model":"shop","version":"1.0.0","connection":{"address":"127.0.0.1","port":1,"tls":false,"exclusive":true}}\
                 """)));
-        awaitAllInSync();
+        await().until(() -> backends.size() == SHOPS
+                && backends.stream().noneMatch(backend -> backend.changes().isEmpty()));
 
         synchronized (southbound) { // it has no time for the feed
             server.commit(
