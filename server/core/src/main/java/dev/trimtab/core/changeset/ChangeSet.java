@@ -1,6 +1,8 @@
 package dev.trimtab.core.changeset;
 
+import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -44,37 +47,52 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
      *     nothing that its owner may read
      * @param within the innermost list entry or presence container that it changes and that existed then; the root if there was none
      * @param secrets a fingerprint of each secret that is masked in {@code before}, by its path; never shown
+     * @param isErased whether an erasure has masked a secret that it writes
      */
     public record Change(
-            long number, Operation operation, @Nullable String before, Path within, Map<String, Long> secrets) {
+            long number,
+            Operation operation,
+            @Nullable String before,
+            Path within,
+            Map<String, Long> secrets,
+            boolean isErased) {
         public Change {
             secrets = Map.copyOf(secrets);
         }
 
         private Change erased(BiFunction<Operation, String, String> eraser) {
             Path path = operation.path();
-            UnaryOperator<Value> erased = value -> value instanceof Value.Json(byte[] json, boolean strict)
-                    ? new Value.Json(
-                            eraser.apply(operation, new String(json, StandardCharsets.UTF_8))
-                                    .getBytes(StandardCharsets.UTF_8),
-                            strict)
-                    : value;
-            return shown(
-                    switch (operation) {
-                        case Operation.Create(var target, var _, var value) ->
-                            new Operation.Create(target, path, erased.apply(value));
-                        case Operation.Update(var target, var _, var value) ->
-                            new Operation.Update(target, path, erased.apply(value));
-                        case Operation.Replace(var target, var _, var value) ->
-                            new Operation.Replace(target, path, erased.apply(value));
-                        default -> operation;
-                    },
-                    before == null ? null : eraser.apply(operation, before));
+            var isMasked = new AtomicBoolean(isErased);
+            UnaryOperator<Value> erased = value -> {
+                if (!(value instanceof Value.Json(byte[] bytes, boolean strict))) {
+                    return value;
+                }
+                String json = new String(bytes, StandardCharsets.UTF_8);
+                String masked = eraser.apply(operation, json);
+                isMasked.compareAndSet(false, !masked.equals(json));
+                return new Value.Json(masked.getBytes(StandardCharsets.UTF_8), strict);
+            };
+            Operation masked = switch (operation) {
+                case Operation.Create(var target, var _, var value) ->
+                    new Operation.Create(target, path, erased.apply(value));
+                case Operation.Update(var target, var _, var value) ->
+                    new Operation.Update(target, path, erased.apply(value));
+                case Operation.Replace(var target, var _, var value) ->
+                    new Operation.Replace(target, path, erased.apply(value));
+                default -> operation;
+            };
+            return new Change(
+                    number,
+                    masked,
+                    before == null ? null : eraser.apply(operation, before),
+                    within,
+                    secrets,
+                    isMasked.get());
         }
 
         /** The same as somebody may see it. */
         Change shown(Operation shownOperation, @Nullable String shownBefore) {
-            return new Change(number, shownOperation, shownBefore, within, secrets);
+            return new Change(number, shownOperation, shownBefore, within, secrets, isErased);
         }
     }
 
@@ -153,13 +171,25 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                 .collect(Collectors.toSet());
     }
 
+    /** A mask keeps the present secret, so such a change would no longer do what its author wrote. */
+    List<Mistake> erasedChanges() {
+        return changes.stream()
+                .filter(Change::isErased)
+                .map(change -> new Mistake(
+                        Math.toIntExact(change.number()),
+                        change.operation().target(),
+                        new Failure.FailedPrecondition("change " + change.number()
+                                + " had secrets that were erased for good; remove it, and make it again without them")))
+                .toList();
+    }
+
     ChangeSet titled(String other) {
         return new ChangeSet(id, other, created, edited, next, changes);
     }
 
     ChangeSet with(Operation operation, @Nullable String before, Path within, Map<String, Long> secrets) {
         List<Change> more = new ArrayList<>(changes);
-        more.add(new Change(next, operation, before, within, secrets));
+        more.add(new Change(next, operation, before, within, secrets, false));
         return new ChangeSet(id, title, created, edited, next + 1, more);
     }
 

@@ -72,6 +72,9 @@ final class ChangeSetCodec {
         if (change.before() != null) {
             out.writeStringField("before", change.before());
         }
+        if (change.isErased()) {
+            out.writeBooleanField("erased", true);
+        }
         if (!change.within().isRoot()) {
             out.writeStringField("within", change.within().toString());
         }
@@ -156,7 +159,8 @@ final class ChangeSetCodec {
                 operation(texts),
                 texts.get("before"),
                 Path.parse(texts.getOrDefault("within", "/")),
-                secrets);
+                secrets,
+                texts.containsKey("erased"));
     }
 
     private static Operation operation(Map<String, String> texts) {

@@ -71,6 +71,9 @@ record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService trans
 
     /** Expects the targets to be as they were reviewed: a conflict may not slip in before the commit. */
     private static Command command(Principal owner, Draft draft, Review review, Commit commit) {
+        draft.set().erasedChanges().stream().findFirst().ifPresent(erased -> {
+            throw erased.failure().asException();
+        });
         Map<TargetId, Revision> expected = new HashMap<>();
         if (!commit.force()) {
             draft.set()

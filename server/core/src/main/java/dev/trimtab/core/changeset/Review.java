@@ -17,10 +17,10 @@ public record Review(ChangeSet set, Preview preview, List<Conflict> conflicts) {
 
     /** Everything that is wrong, with the numbers of the changes that are to blame; 0 where none is alone. */
     public List<Mistake> mistakes() {
-        return numbered(
-                set,
-                Stream.concat(preview.refused().stream(), preview.broken().stream())
-                        .toList());
+        List<Mistake> found = Stream.concat(preview.refused().stream(), preview.broken().stream())
+                .toList();
+        return Stream.concat(set.erasedChanges().stream(), numbered(set, found).stream())
+                .toList();
     }
 
     /** Mistakes of a command that was made from {@code set}, with the numbers that its changes have there. */

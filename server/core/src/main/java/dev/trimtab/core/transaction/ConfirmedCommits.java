@@ -408,14 +408,11 @@ public final class ConfirmedCommits {
 
     /** The change stays, and the locks end: they would keep people from removing the cause. */
     private void giveUp(Stored stored, FailureException reason) {
+        Failure failure = new VisibleFailures((_, _, _) -> PolicyDecision.EVERYTHING).of(TIMER, reason.failure());
+        String text = (failure instanceof Failure.Invalid invalid ? "target " + invalid.target() + ": " : "")
+                + failure.message();
         var undo = new CommitRecord.FailedUndo(
-                index(stored.commit().transaction(store)),
-                Ascii.truncate(
-                        new VisibleFailures((_, _, _) -> PolicyDecision.EVERYTHING)
-                                .of(TIMER, reason.failure())
-                                .message(),
-                        REASON_MAX,
-                        "..."));
+                index(stored.commit().transaction(store)), Ascii.truncate(text, REASON_MAX, "..."));
         if (store.change(stored.failure(store, undo))) {
             log.atError()
                     .addKeyValue("commit", stored.commit().id())

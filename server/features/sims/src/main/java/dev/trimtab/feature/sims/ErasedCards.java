@@ -56,10 +56,12 @@ final class ErasedCards {
                     .asException();
         }
         for (Path card : chosen) {
-            Optional.ofNullable(imsis.get(card)).or(() -> history.imsiAt(card)).stream()
-                    .flatMap(imsi -> history.placesOf(imsi).stream())
-                    .filter(place -> !chosen.contains(place))
-                    .forEach(place -> (hasSecrets(place) ? inUse : earlier).add(place));
+            Optional.ofNullable(imsis.get(card))
+                    .or(() -> history.imsiAt(card))
+                    .ifPresent(imsi -> history.placesOf(imsi).stream()
+                            .filter(place -> !chosen.contains(place))
+                            .forEach(place ->
+                                    (hasSecrets(place) || isReused(place, imsi) ? inUse : earlier).add(place)));
         }
     }
 
@@ -73,12 +75,24 @@ final class ErasedCards {
             chosen.add(path(name));
             return;
         }
-        chosen.add(history.placesOf(name).stream()
-                .filter(place -> site.path().contains(place) && !hasSecrets(place))
+        List<Path> places =
+                history.placesOf(name).stream().filter(site.path()::contains).toList();
+        if (places.isEmpty()) {
+            throw new Failure.NotFound(site.path() + " has no card " + name + ", and its history has no deleted one")
+                    .asException();
+        }
+        chosen.add(places.stream()
+                .filter(place -> !hasSecrets(place) && !isReused(place, name))
                 .findFirst()
-                .orElseThrow(() -> new Failure.NotFound(
-                                site.path() + " has no card " + name + ", and its history has no deleted one")
+                .orElseThrow(() -> new Failure.FailedPrecondition(
+                                "another card has got the name of card " + name + " since: " + places.getFirst()
+                                        + ". The history of a name is erased as a whole. Add the later card under a new name, delete this one, and erase it by its name")
                         .asException()));
+    }
+
+    /** Whether a later card has had the name, so that its keys are in the same history. */
+    private boolean isReused(Path place, String imsi) {
+        return !history.imsiAt(place).equals(Optional.of(imsi));
     }
 
     private Path path(String id) {
@@ -117,7 +131,7 @@ final class ErasedCards {
         return earlier;
     }
 
-    /** Other cards with secrets that have or had one of the IMSIs. They are not touched. */
+    /** Other cards that have or had one of the IMSIs, and have secrets now or a later IMSI. They are not touched. */
     Set<Path> inUse() {
         return inUse;
     }

@@ -196,8 +196,9 @@ final class KeyErasure implements ActionHandler {
         ArrayNode remains = output.putArray("remains");
         some(
                 cards.inUse().stream()
-                        .map(place ->
-                                place + " has or had the same IMSI, and still has keys. Retire and erase it too."),
+                        .map(
+                                place -> place
+                                        + " has or had the same IMSI, and still has keys, or was another card later. Retire and erase it too."),
                 remains);
         if (found.isShared()) {
             remains.add(

@@ -111,6 +111,20 @@ final class KeyErasureTest extends SimsFixture {
     }
 
     @Test
+    void laterCardWithTheSameNameIsNotErasedByTheImsiOfTheEarlierOne() {
+        String later = "b1".repeat(16);
+        ok(rest.delete(CARD));
+        ok(rest.put(CARD, "{'imsi': '001010000000777', 'keys': {'k': '" + later + "', 'opc': '" + OPC + "'}}"));
+        assertThat(erase("001010000000101").text()).contains("another card has got the name");
+        ok(rest.delete(CARD));
+
+        assertThat(erase("001010000000101").text()).contains("another card has got the name");
+        assertThat(stored()).contains(later);
+        ok(erase(FIRST));
+        assertThat(stored()).doesNotContain(K1, later);
+    }
+
+    @Test
     void cardThatWasMovedIsErasedUnderEachName() {
         ok(rest.delete(CARD));
         ok(rest.post(
@@ -136,8 +150,9 @@ final class KeyErasureTest extends SimsFixture {
 
         assertThat(ok(erase()).path("also").toString()).contains(id);
         assertThat(stored()).doesNotContain(K1);
-        assertThat(rest.post("/api/v1/change-sets/" + id + "/commit", "").status())
-                .isBetween(409, 422);
+        assertThat(rest.get("/api/v1/change-sets/" + id + "/review").text()).contains("erased for good");
+        assertThat(rest.post("/api/v1/change-sets/" + id + "/commit", "").text())
+                .contains("erased for good");
     }
 
     @Test
