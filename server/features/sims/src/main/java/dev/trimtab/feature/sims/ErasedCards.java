@@ -3,6 +3,7 @@ package dev.trimtab.feature.sims;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.feature.sims.file.Card;
@@ -84,10 +85,19 @@ final class ErasedCards {
         chosen.add(places.stream()
                 .filter(place -> !hasSecrets(place) && !isReused(place, name))
                 .findFirst()
-                .orElseThrow(() -> new Failure.FailedPrecondition(
-                                "another card has got the name of card " + name + " since: " + places.getFirst()
-                                        + ". The history of a name is erased as a whole. Add the later card under a new name, delete this one, and erase it by its name")
-                        .asException()));
+                .orElseThrow(() -> nameIsReused(name, places.getFirst())));
+    }
+
+    private FailureException nameIsReused(String imsi, Path place) {
+        String id = place.elements().getLast().keys().get("sim-id");
+        String first = hasSecrets(place)
+                ? "In one transaction, add the later card with its keys under a new name, and delete " + id
+                        + ". Then name "
+                : "To erase the keys of both there, name ";
+        return new Failure.FailedPrecondition("another card has got the name of card " + imsi
+                        + " since, and the history of a name is erased as a whole. " + first + id
+                        + " in place of the IMSI")
+                .asException();
     }
 
     /** Whether a later card has had the name, so that its keys are in the same history. */

@@ -198,7 +198,7 @@ final class KeyErasure implements ActionHandler {
                 cards.inUse().stream()
                         .map(
                                 place -> place
-                                        + " has or had the same IMSI, and still has keys, or was another card later. Retire and erase it too."),
+                                        + " has or had the same IMSI, and is not erased: it still has keys, or was another card later."),
                 remains);
         if (found.isShared()) {
             remains.add(
