@@ -107,8 +107,11 @@ public final class ServiceSteps implements Steps {
         return new Operation.Replace(TargetId.SYSTEM, leaf, new Value.Text(text));
     }
 
-    /** Creates and deletes an instance. */
+    /** Creates and deletes an instance, unless it adopts: it would take the values of people with it. */
     private void probe(Step step) {
+        if (step.json().at("/service/adopt").asBoolean()) {
+            return;
+        }
         world.settle();
         List<Map<NodeKey, String>> before = everything();
         world.platform()
