@@ -37,7 +37,7 @@ import org.junit.jupiter.api.*;
 class SampleTest {
     @Test void usual() { System.out.println("noise"); Assertions.assertNull(System.getenv("WRONG")); }
     @Test @Tag("slow") void slow() { if (System.getenv("EXIT") != null) System.exit(0); }
-    @Test @Tag("integration") void integration() {}
+    @Test @Tag("integration") void integration() { if (System.getenv("HANG") != null) new java.util.concurrent.CompletableFuture<>().join(); }
     @Test @Needs("gnmic") void needsAProgram() {}
     @Test @Tag("thorough") void large() { Assertions.assertEquals("1", System.getProperty("trimtab.scale")); }
 }
@@ -100,6 +100,8 @@ expect 1 '^0 passed, 1 failed' WRONG=1 ./trimtab test -Dseed=7 SampleTest#usual
 expect 1 ' 1 failed' EXIT=1 ./trimtab test --quick -Xmx1k
 printed 'its JVM ended before its tests'
 expect 1 ' 1 failed' EXIT=1 ./trimtab test SampleTest#slow -Dany
+expect 1 ' 1 failed' HANG=1 ./trimtab test SampleTest#integration -Dtrimtab.watchdog=PT20S
+printed '^HANGS'
 expect 1 '^0 passed, 1 failed' BROKEN_PAGE=1 ./trimtab test browser
 printed 'no such button'
 printed 'repeat it with: ./trimtab test browser$'

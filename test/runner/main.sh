@@ -74,7 +74,7 @@ parse_test_arguments() {
 
 run_thorough() {
     export THOROUGH=1
-    java_options=(-Dtrimtab.scale=1 -Djunit.jupiter.execution.timeout.default=1d "${java_options[@]}")
+    java_options=(-Dtrimtab.scale=1 -Djunit.jupiter.execution.timeout.default=1d -Dtrimtab.watchdog=P1D "${java_options[@]}")
     if [ ${#names[@]} -gt 0 ]; then
         run_named "${names[@]}"
     else

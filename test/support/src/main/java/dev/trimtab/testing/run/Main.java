@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -31,9 +32,11 @@ public final class Main {
                 .filters(selection.classes(), selection.methods(), TagFilter.includeTags(arguments[1]))
                 .build();
         var failures = new Failures(terminal, System.getProperty("trimtab.repeat", "./trimtab test"));
+        var watchdog = new Watchdog(terminal, Duration.parse(System.getProperty("trimtab.watchdog", "P1D")));
+        watchdog.start();
         try (var file = new PrintStream(arguments[0], UTF_8);
                 var session = LauncherFactory.openSession()) {
-            session.getLauncher().execute(request, new Results(file), failures);
+            session.getLauncher().execute(request, new Results(file), failures, watchdog);
         }
         System.exit(0); // a test may have left threads
     }
