@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -263,9 +264,12 @@ public final class TestCluster implements AutoCloseable {
                 .reversed();
     }
 
+    /** Not in the common pool. A node that stops waits for a standby that starts, which needs that pool, and two processors give it one thread. */
     @Override
     public void close() {
-        servers.values().parallelStream().forEach(Server::close);
+        try (var threads = Executors.newCachedThreadPool()) {
+            servers.values().forEach(server -> threads.execute(server::close));
+        }
         client.close();
         http.shutdownNow();
     }

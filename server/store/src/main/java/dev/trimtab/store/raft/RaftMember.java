@@ -1,5 +1,6 @@
 package dev.trimtab.store.raft;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.core.store.StoreState;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
@@ -46,6 +47,7 @@ public final class RaftMember implements AutoCloseable {
 
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration CHANGE_TIMEOUT = Duration.ofMinutes(10);
 
     private final Membership membership;
@@ -332,15 +334,26 @@ public final class RaftMember implements AutoCloseable {
         }
     }
 
-    /** The store of {@link #openStore} must be closed first. */
+    /** The store of {@link #openStore} must be closed first. Ratis waits for its threads without a timeout, so this has one. */
     @Override
     public void close() {
+        Thread closing = Thread.ofPlatform().daemon().name("trimtab-raft-close").start(this::closeServer);
+        Uninterruptibles.joinUninterruptibly(closing, CLOSE_TIMEOUT);
+        if (closing.isAlive()) {
+            var timeout = new TimeoutException("Ratis has not stopped within " + CLOSE_TIMEOUT.toSeconds() + " s");
+            timeout.setStackTrace(closing.getStackTrace());
+            LOG.atWarn().setCause(timeout).log("the log did not close cleanly");
+            closing.interrupt();
+        }
+        snapshot.cancel(false);
+        state.replica().close();
+    }
+
+    private void closeServer() {
         try {
             server.close();
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("the log did not close cleanly");
         }
-        snapshot.cancel(false);
-        state.replica().close();
     }
 }
