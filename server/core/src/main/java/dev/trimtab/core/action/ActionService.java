@@ -110,8 +110,11 @@ public final class ActionService {
             boolean strict,
             boolean requestsApproval) {
         Outcome outcome = Outcome.FAILED;
+        String what = "call " + target + " " + path;
         try {
-            byte[] output = run(principal, allowed(principal, target, path), input, strict, requestsApproval);
+            Prepared prepared = prepare(principal, allowed(principal, target, path), input);
+            what += prepared.isDryRun() ? " (dry run)" : "";
+            byte[] output = run(prepared, strict, requestsApproval);
             outcome = Outcome.DONE;
             return output;
         } catch (FailureException e) {
@@ -119,7 +122,7 @@ public final class ActionService {
             outcome = isHidden ? Outcome.DENIED : Outcome.of(e.failure());
             throw e;
         } finally {
-            audit.record(new AuditEvent(principal, AuditEvent.Action.CALL, "call " + target + " " + path, outcome));
+            audit.record(new AuditEvent(principal, AuditEvent.Action.CALL, what, outcome));
         }
     }
 
@@ -141,8 +144,14 @@ public final class ActionService {
         return place;
     }
 
-    private byte[] run(
-            Principal principal, ActionPlace place, Value.Json input, boolean strict, boolean requestsApproval) {
+    /** A call whose input is valid. */
+    private record Prepared(ActionPlace place, ActionHandler handler, ActionCall call, Value.Json given) {
+        boolean isDryRun() {
+            return handler.isDryRun(call);
+        }
+    }
+
+    private Prepared prepare(Principal principal, ActionPlace place, Value.Json input) {
         SchemaAction action = place.action();
         ActionHandler handler = actions.find(place.target(), action)
                 .orElseThrow(() -> new Failure.Unsupported("nothing implements action " + action.path() + " of target "
@@ -157,15 +166,22 @@ public final class ActionService {
         place.rules(action.output()); // An output that cannot be checked is found before anything is done.
         var call =
                 new ActionCall(principal, place.target().target(), place.node().path(), action, valid);
-        Runnable refund = handler.isDryRun(call)
+        return new Prepared(place, handler, call, given);
+    }
+
+    private byte[] run(Prepared prepared, boolean strict, boolean requestsApproval) {
+        ActionPlace place = prepared.place();
+        ActionHandler handler = prepared.handler();
+        ActionCall call = prepared.call();
+        Runnable refund = prepared.isDryRun()
                 ? () -> {}
                 : admission.admit(new Call(
-                        principal,
+                        call.principal(),
                         call.target(),
                         place.target().model().id(),
                         place.path(),
-                        valid.toString(),
-                        place.maskedInput(given),
+                        call.input().toString(),
+                        place.maskedInput(prepared.given()),
                         requestsApproval));
         JsonNode output;
         try {

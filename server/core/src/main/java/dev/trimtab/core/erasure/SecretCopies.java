@@ -35,6 +35,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
@@ -52,7 +53,6 @@ final class SecretCopies {
     private final SecretSearch original;
     private final Predicate<Path> identifies;
     private final Supplier<SecretValues> values = Suppliers.memoize(this::collectValues);
-    private boolean isShared;
 
     /** The leaves of one target that have or had a copy, and the names of the models that it had then. */
     record Copies(Set<Path> leaves, Set<String> modelNames) {}
@@ -87,31 +87,32 @@ final class SecretCopies {
         return values.get().masked(json);
     }
 
-    /** Whether the target has an identifying value at another place too. Its copies cannot be told from those of that place, and stay. */
     boolean isShared() {
-        var _ = values.get();
-        return isShared;
+        return values.get().isShared();
     }
 
     private SecretValues collectValues() {
-        var found = new SecretValues(new HashSet<>(), new HashSet<>());
+        Set<String> all = new HashSet<>();
+        Set<String> identifying = new HashSet<>();
         for (long index : original.transactions) {
             store.transaction(index).stream()
                     .flatMap(committed -> secrets(requireNonNull(
                             TransactionCodec.decode(committed).targets().get(original.target))))
                     .filter(secret -> original.covers(secret.instance().path()))
                     .forEach(secret -> {
-                        texts(secret).forEach(found.all()::add);
+                        texts(secret).forEach(all::add);
                         texts(secret)
                                 .filter(_ -> identifies.test(secret.instance().path()))
-                                .forEach(found.identifying()::add);
+                                .forEach(identifying::add);
                     });
         }
-        secrets(targets.require(original.target).snapshot())
+        Set<String> shared = secrets(targets.require(original.target).snapshot())
                 .filter(secret -> !original.covers(secret.instance().path()))
                 .flatMap(SecretCopies::texts)
-                .forEach(value -> isShared |= found.identifying().remove(value));
-        return found;
+                .filter(identifying::contains)
+                .collect(Collectors.toSet());
+        identifying.removeAll(shared);
+        return new SecretValues(identifying, all, !shared.isEmpty());
     }
 
     /** The nearest list entry around a leaf, or else the root. */

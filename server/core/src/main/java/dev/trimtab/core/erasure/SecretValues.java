@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
  *
  * @param identifying those that nothing else has by chance or by design, such as a card's own key
  * @param all also those that others may share, such as an operator's code. They count as copies only beside an identifying one.
+ * @param isShared whether the target has an identifying value at another place too. Its copies cannot be told apart, and stay.
  */
-record SecretValues(Set<String> identifying, Set<String> all) {
+record SecretValues(Set<String> identifying, Set<String> all, boolean isShared) {
     /** A shorter word may equal a secret by chance. */
     private static final Pattern WORD = Pattern.compile("\\p{Alnum}{8,}");
 

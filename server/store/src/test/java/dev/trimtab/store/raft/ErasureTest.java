@@ -4,6 +4,7 @@ import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.io.MoreFiles;
@@ -19,6 +20,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.encryption.TestKey;
 import dev.trimtab.core.erasure.Erasures;
+import dev.trimtab.core.erasure.SecretHolder;
 import dev.trimtab.core.history.ReverseHistory;
 import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.plugin.Plugins;
@@ -103,6 +105,22 @@ class ErasureTest {
         assertThat(decryptedCheckpoints(data)).contains("the-kept-pin").doesNotContain(PIN);
     }
 
+    @Test
+    void secretThatIsWrittenAgainDuringTheErasureFailsIt() throws IOException {
+        try (var node = new Node(folder)) {
+            node.fill();
+            SecretHolder racing = (_, dryRun) -> {
+                if (!dryRun) {
+                    node.commit(update(SAFE, "/box[n=1]/pin", '"' + PIN + '"'));
+                }
+                return List.of();
+            };
+
+            assertThatThrownBy(() -> node.erase(racing))
+                    .hasMessageContaining("written again while they were being erased");
+        }
+    }
+
     private static void assertStartsWithoutIt(Path data) throws IOException {
         try (var node = new Node(data)) {
             TargetSnapshot safe = node.targets.require(SAFE).snapshot();
@@ -170,13 +188,17 @@ class ErasureTest {
         }
 
         void erase() {
+            erase((_, _) -> List.of());
+        }
+
+        void erase(SecretHolder holder) {
             var box = dev.trimtab.model.Path.parse("/box[n=1]");
             commit(new Operation.Delete(SAFE, box));
             var sets = new ChangeSets(store, service, new ReadService(targets, ALL), Clock.systemUTC());
             var services = new ChangeRequests.Services(store, targets, models, ALL, service, sets, Clock.systemUTC());
             var ownership =
                     new Ownership(store, service.claims(), new ReadService(targets, ALL), ALL, Clock.systemUTC());
-            assertThat(new Erasures(store, services, new ChangeRequests(services), ownership, (_, _) -> List.of())
+            assertThat(new Erasures(store, services, new ChangeRequests(services), ownership, holder)
                             .erase(ADMIN, SAFE, List.of(box), _ -> true)
                             .transactions())
                     .hasSize(2);

@@ -3,6 +3,7 @@ package dev.trimtab.feature.sims;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.identity.Account;
@@ -65,6 +66,10 @@ final class KeyErasureTest extends SimsFixture {
         JsonNode answer = ok(erase());
 
         assertThat(preview.path("erased").asBoolean()).isFalse();
+        await().untilAsserted(() -> assertThat(
+                        ok(rest.get("/api/v1/audit?action=call")).findValues("what"))
+                .map(what -> what.path(0).asText().endsWith(" (dry run)"))
+                .containsExactly(false, true));
         assertThat(answer.path("transactions").asInt()).isEqualTo(4);
         assertThat(answer.path("remains").toString()).contains("git revert", "Backups", "at the core");
         assertThat(stored() + configuration()).doesNotContain(K1, later, "4917612345");
