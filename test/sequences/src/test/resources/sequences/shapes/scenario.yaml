@@ -100,6 +100,8 @@ variables:
     - router /port[name=up]/vlan [5, 10]
     - router /port[name=probe]/mtu 1500
     - router /port[name=$name]/speed 100
+    - router /port[name=$name]/mtu 1400
+    - router /port[name=$name]/dhcp true
     - "router /rule[name=theirs] {action: permit}"
     - router /dns/search [theirs]
   file:

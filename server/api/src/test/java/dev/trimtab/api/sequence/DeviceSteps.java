@@ -9,6 +9,7 @@ import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.history.Transaction;
 import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
@@ -20,6 +21,7 @@ import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -66,6 +68,7 @@ final class DeviceSteps implements Steps {
         Set<NodeKey> added = Values.of(at, node).keySet();
         Map<NodeKey, String> present = Values.of(world.snapshot(step.target()));
         if (added.stream().noneMatch(ofPeople(step.target()))
+                && added.stream().noneMatch(one -> hasOtherCase(device.model(), one, present.keySet()))
                 && Maps.difference(present, Values.of(at, node))
                         .entriesDiffering()
                         .isEmpty()) {
@@ -136,16 +139,15 @@ final class DeviceSteps implements Steps {
         LoadedModel model = world.device(target).model();
         Map<NodeKey, String> intended = Values.of(world.snapshot(target));
         Map<NodeKey, String> actual = world.device(target).values();
-        // What a service wants just as it is stays theirs.
+        // What a service covers stays theirs.
         Set<NodeKey> written = world.ofPeople(world.snapshot(target)).keySet();
         Claims claims = world.claims(world.snapshot(target));
         kept.get(target)
                 .removeIf(ofPeople(target)
                         .or(written::contains)
+                        .or(node -> hasOtherCase(model, node, written))
                         .or(node -> claims.overridden().contains(node)
-                                || claims.outdated().contains(node))
-                        .or(node -> intended.containsKey(node)
-                                && !intended.get(node).equals(theirs.get(node))));
+                                || claims.outdated().contains(node)));
 
         intended.forEach((node, value) -> BrokenInvariant.unless(
                 value.equals(actual.get(node)), "a device has what is intended", node + " is " + actual.get(node)));
@@ -154,9 +156,12 @@ final class DeviceSteps implements Steps {
                         .equals(orders(model, Sets.intersection(actual.keySet(), intended.keySet()))),
                 "a device has the intended order",
                 actual.keySet());
-        kept.get(target)
-                .forEach(node ->
-                        BrokenInvariant.unless(actual.containsKey(node), "a device keeps what others put there", node));
+        for (NodeKey node : Sets.difference(kept.get(target), intended.keySet())) {
+            BrokenInvariant.unless(
+                    Objects.equals(theirs.get(node), actual.get(node)) || hasOtherCase(model, node, intended.keySet()),
+                    "a device keeps what others put there",
+                    node);
+        }
 
         Set<NodeKey> extra = Sets.difference(actual.keySet(), intended.keySet());
         for (NodeKey node : extra) {
@@ -170,6 +175,11 @@ final class DeviceSteps implements Steps {
                                                     && around.path().contains(other.path())))));
             BrokenInvariant.unless(isInUse, "a device loses what is no longer intended", node);
         }
+    }
+
+    private static boolean hasOtherCase(LoadedModel model, NodeKey node, Set<NodeKey> nodes) {
+        return Nodes.otherCases(model, PathResolver.resolve(model, node.path())).stream()
+                .anyMatch(other -> nodes.contains(NodeKey.of(other.path())));
     }
 
     /** The members of each ordered list and leaf-list. */

@@ -1,5 +1,7 @@
 package dev.trimtab.core.southbound.diff;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
@@ -9,6 +11,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -67,5 +70,27 @@ public final class Nodes {
     /** The list of an entry. */
     public static Path list(Path entry) {
         return entry.parent().child(entry.elements().getLast().name());
+    }
+
+    /** The nodes that writing a node would delete: those in the other cases of the choices on its way. */
+    public static List<Instance> otherCases(LoadedModel model, Instance at) {
+        List<Instance> others = new ArrayList<>();
+        Path path = at.path();
+        for (SchemaNode node = at.schema(); !path.isRoot(); node = requireNonNull(node.parent())) {
+            path = path.parent();
+            for (SchemaNode sibling : inOtherCases(node)) {
+                others.add(PathResolver.logged(model, path.child(PathResolver.pathName(sibling))));
+            }
+        }
+        return others;
+    }
+
+    private static List<SchemaNode> inOtherCases(SchemaNode node) {
+        return node.choices().stream()
+                .flatMap(own -> requireNonNull(node.parent()).children().stream()
+                        .filter(sibling -> sibling.choices().stream()
+                                .anyMatch(other -> other.choice().equals(own.choice())
+                                        && !other.caseName().equals(own.caseName()))))
+                .toList();
     }
 }

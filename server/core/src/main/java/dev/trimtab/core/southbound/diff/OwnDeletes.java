@@ -44,8 +44,8 @@ public final class OwnDeletes {
             List<TargetSnapshot> held,
             TargetSnapshot intended,
             SharedLeafLists leafLists,
-            Set<NodeKey> givenBack) {
-        givenBack.forEach(node -> Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent)
+            Set<NodeKey> released) {
+        released.forEach(node -> Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent)
                 .forEach(prior::add));
         this.leafLists = leafLists;
         this.device = device;

@@ -1,6 +1,7 @@
 package dev.trimtab.core.southbound.diff;
 
-import dev.trimtab.core.claim.NodeKey;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendChange;
 import dev.trimtab.core.southbound.backend.BackendChange.Update;
@@ -35,6 +36,7 @@ public final class SharedDeviceDiff {
     private final boolean hasHeld;
 
     private final OwnDeletes deletes;
+    private final List<Match> restored;
     private final List<Path> moved = new ArrayList<>();
     private final List<Update> updates = new ArrayList<>();
 
@@ -47,12 +49,13 @@ public final class SharedDeviceDiff {
             boolean hasHeld)
             throws BackendRefusedException, BackendUnavailableException {
         this.device = new DeviceReads(backend);
-        Set<NodeKey> givenBack = PriorValues.update(basis, intended, places, device);
-        var leafLists = new SharedLeafLists(device, held, givenBack);
+        var prior = new PriorState(basis, intended, places, device);
+        this.restored = prior.restored();
+        var leafLists = new SharedLeafLists(device, held, prior.released());
         this.held = held;
         this.intended = leafLists.addTo(intended, basis.claims(), places);
         this.hasHeld = hasHeld;
-        this.deletes = new OwnDeletes(device, held, this.intended, leafLists, givenBack);
+        this.deletes = new OwnDeletes(device, held, this.intended, leafLists, prior.released());
         for (Path place : places) {
             add(place);
         }
@@ -90,14 +93,18 @@ public final class SharedDeviceDiff {
 
     /** The values of others are written back first, so that another case of their choice wins. Those in moved entries come after the entry. */
     public BackendChange change(long term) {
-        List<Update> all = new ArrayList<>(updates);
-        for (Match rest : deletes.rests()) {
+        List<Update> first = new ArrayList<>();
+        List<Update> last = new ArrayList<>();
+        for (Match theirs : Iterables.concat(deletes.rests(), restored)) {
             boolean isMoved = moved.stream()
-                    .anyMatch(entry -> entry.contains(rest.instance().path()));
-            all.add(isMoved ? all.size() : 0, Updates.of(rest.instance(), rest.node()));
+                    .anyMatch(entry -> entry.contains(theirs.instance().path()));
+            (isMoved ? last : first).add(Updates.of(theirs.instance(), theirs.node()));
         }
         return new BackendChange(
-                term, Stream.concat(deletes.paths().stream(), moved.stream()).toList(), List.of(), all);
+                term,
+                ImmutableList.copyOf(Iterables.concat(deletes.paths(), moved)),
+                List.of(),
+                ImmutableList.copyOf(Iterables.concat(first, updates, last)));
     }
 
     /** The entries that are deleted here and stay on the device, because others have configured something in them. */

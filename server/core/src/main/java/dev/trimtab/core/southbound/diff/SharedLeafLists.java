@@ -41,10 +41,10 @@ public final class SharedLeafLists {
 
     /**
      * @param held every configuration of which the device may have something
-     * @param givenBack the nodes in those that others had put there first
+     * @param released the nodes in those that others had put there first
      */
-    SharedLeafLists(DeviceReads device, List<TargetSnapshot> held, Set<NodeKey> givenBack) {
-        givenBack.forEach(node -> node.value().ifPresent(value -> prior.put(node.path(), Notation.plain(value))));
+    SharedLeafLists(DeviceReads device, List<TargetSnapshot> held, Set<NodeKey> released) {
+        released.forEach(node -> node.value().ifPresent(value -> prior.put(node.path(), Notation.plain(value))));
         this.device = device;
         this.held = held;
     }

@@ -8,6 +8,7 @@ import dev.trimtab.core.southbound.backend.Backend;
 import dev.trimtab.core.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.southbound.backend.Connector;
+import dev.trimtab.core.southbound.diff.PriorValues;
 import dev.trimtab.core.store.ConfigStore;
 import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.store.Table;
@@ -126,6 +127,7 @@ public final class Releases implements AutoCloseable {
             List<ConnectionSettings> last = unrecorded.get(target);
             if (last != null) {
                 adapters.rows(AdapterRecord.prefix(target)).forEach(stored -> recordRemoval(stored, last));
+                PriorValues.remove(store, target);
                 unrecorded.remove(target);
             }
         }

@@ -1,16 +1,22 @@
 package dev.trimtab.feature.services.render;
 
+import com.google.common.collect.Streams;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.southbound.diff.PriorValues;
+import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,6 +29,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * @param before equal to {@code after} if the target is new or is migrated
  * @param written whether the command names a node
  * @param removals see {@link Removals}
+ * @param prior what the device had before services, if the command replaces the whole target as an import does; otherwise empty
  */
 record HandChange(
         Command command,
@@ -34,13 +41,18 @@ record HandChange(
         Predicate<YangInstanceIdentifier> written,
         boolean isMigration,
         Undone undone,
-        List<Undone> removals) {
+        List<Undone> removals,
+        Map<NodeKey, String> prior) {
 
-    static HandChange of(Workspace workspace, TargetId target, List<Transaction> removals) {
+    static HandChange of(Workspace workspace, TargetId target, List<Transaction> removals, RecordStore store) {
         TargetDraft draft = workspace.draft(target);
         Renderer.Configuration after = draft.after();
         Renderer.Configuration before = workspace.before(target).orElse(after);
         boolean isMigration = !before.served().equals(after.served());
+        boolean replacesAll = workspace.command().operations().stream()
+                .anyMatch(one -> one instanceof Operation.Replace
+                        && one.target().equals(target)
+                        && one.path().isRoot());
         return new HandChange(
                 workspace.command(),
                 after.served().model(),
@@ -54,7 +66,8 @@ record HandChange(
                 removals.stream()
                         .map(one ->
                                 new Undone(after.served().model(), one.targets().get(target)))
-                        .toList());
+                        .toList(),
+                replacesAll ? PriorValues.of(store, target) : Map.of());
     }
 
     /** Git's files and the server's own undos speak only of people's values. What they delete stays while a service claims it. */
@@ -74,6 +87,16 @@ record HandChange(
                 && !Objects.equals(slot.valueIn(after), slot.valueIn(before));
     }
 
+    /** What a device had before a service wanted the same is shared, as if it had been imported first. */
+    boolean imports(Slot slot) {
+        String saved = prior.get(slot.key());
+        String value = slot.valueIn(after);
+        return saved != null
+                && value != null
+                && value.equals(slot.valueIn(before))
+                && (!slot.isLeaf() || saved.equals(slot.json(value)));
+    }
+
     /** Whether it ends the override of the nodes that it names. */
     boolean restores() {
         return command.source() == Source.SERVICE;
@@ -85,6 +108,9 @@ record HandChange(
             return Stream.of(Path.ROOT);
         }
         boolean byName = restores() || command.source() == Source.GIT;
-        return Stream.concat(edits.stream().map(Edit::path), byName ? namedPaths.stream() : Stream.empty());
+        return Streams.concat(
+                edits.stream().map(Edit::path),
+                byName ? namedPaths.stream() : Stream.empty(),
+                prior.keySet().stream().map(NodeKey::path));
     }
 }

@@ -129,7 +129,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
     }
 
     private void checkCases(TreeDraft draft, Slot slot, Claim claim) {
-        for (Instance other : slot.otherCases(model)) {
+        for (Instance other : Nodes.otherCases(model, slot.at())) {
             Optional<Claim> owner = resolution.claims().within(other.path()).findFirst();
             if (owner.isPresent() || draft.read(other.id()).isPresent()) {
                 conflicts.add(new Conflict.OtherCase(claim, other.path(), owner));

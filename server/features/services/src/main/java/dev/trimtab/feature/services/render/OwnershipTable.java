@@ -35,7 +35,7 @@ public final class OwnershipTable {
     public enum OwnerEvent {
         DETACH("its instance is detached", ImmutableMap.of(Owner.SERVICE, Owner.SHARED, Owner.ADOPTED, Owner.SHARED)),
         SHARE(
-                "a followed file has it, or an undo brings it back",
+                "a followed file has it, an undo brings it back, or an import finds it as the device had it",
                 ImmutableMap.of(Owner.SERVICE, Owner.SHARED, Owner.ADOPTED, Owner.SHARED)),
         ADOPTER_LEAVES("the adopting instance no longer wants it", ImmutableMap.of(Owner.ADOPTED, Owner.SERVICE)),
         GIVE_BACK("`adopt` is unset, or undone", ImmutableMap.of(Owner.ADOPTED, Owner.SHARED)),

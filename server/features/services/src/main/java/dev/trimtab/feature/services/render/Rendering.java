@@ -49,6 +49,7 @@ final class Rendering {
 
     private final Workspace workspace;
     private final CatalogChange change;
+    private final ConfigStore store;
     private final Refusals refusals;
     private final RoleCheck roles;
     private final Inputs before;
@@ -60,7 +61,8 @@ final class Rendering {
     private int newClaims;
     private long newBytes;
 
-    Rendering(Workspace workspace, CatalogChange change, Authorizer authorizer) {
+    Rendering(Workspace workspace, CatalogChange change, Authorizer authorizer, ConfigStore store) {
+        this.store = store;
         this.workspace = workspace;
         this.change = change;
         this.refusals = new Refusals(workspace.command(), authorizer);
@@ -69,7 +71,7 @@ final class Rendering {
         this.schedule = new Schedule(change.after(), change.templates(), before);
     }
 
-    Map<TargetId, Rendered> run(MarkRecords records, ConfigStore store, SetMultimap<TargetId, NodeKey> redeployed) {
+    Map<TargetId, Rendered> run(MarkRecords records, SetMultimap<TargetId, NodeKey> redeployed) {
         try {
             change.requireNoInstancesLeft(workspace);
             List<Operation> allocations = allocations(true);
@@ -199,7 +201,7 @@ final class Rendering {
     }
 
     private TargetOutput output(TargetId target) {
-        return outputs.computeIfAbsent(target, _ -> new TargetOutput(workspace, target, removals));
+        return outputs.computeIfAbsent(target, _ -> new TargetOutput(workspace, target, removals, store));
     }
 
     private void scheduleReaders() {

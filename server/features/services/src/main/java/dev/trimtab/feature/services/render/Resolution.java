@@ -7,6 +7,7 @@ import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.southbound.diff.Nodes;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.feature.services.render.OwnershipTable.Owner;
@@ -122,7 +123,10 @@ final class Resolution {
             if (on(OwnerEvent.DETACH, detached.contains(key) && value != null && !hand.claims(slot))) {
                 transferred.add(requireNonNull(old));
             }
-            on(OwnerEvent.SHARE, old != null && (hand.claims(slot) || (hand.bringsBack(slot) && !isOverridden)));
+            on(
+                    OwnerEvent.SHARE,
+                    old != null
+                            && (hand.claims(slot) || (!isOverridden && (hand.bringsBack(slot) || hand.imports(slot)))));
             on(OwnerEvent.ADOPTER_LEAVES, owner == Owner.ADOPTED && adopterLeaves());
             on(
                     OwnerEvent.GIVE_BACK,
@@ -218,7 +222,7 @@ final class Resolution {
         /** Whether people have deleted its parent, or have a node in another case of its choice. */
         private boolean isBlocked() {
             return !hasParent()
-                    || slot.otherCases(hand.model()).stream()
+                    || Nodes.otherCases(hand.model(), slot.at()).stream()
                             .anyMatch(other -> NormalizedNodes.findNode(hand.after(), other.id())
                                     .isPresent());
         }

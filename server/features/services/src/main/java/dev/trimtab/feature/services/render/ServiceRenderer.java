@@ -101,7 +101,7 @@ public final class ServiceRenderer implements Renderer {
                 after,
                 catalogs.compile(after, workspace.models()::find));
         change.requireValid();
-        return new Rendering(workspace, change, authorizer).run(records, store, redeployed);
+        return new Rendering(workspace, change, authorizer, store).run(records, redeployed);
     }
 
     /** Writing a definition, even as it is, redeploys the service: these outdated nodes get their values. */

@@ -13,7 +13,6 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.model.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -84,28 +83,6 @@ record Slot(NodeKey key, Instance at) {
             path = path.parent();
         }
         return path;
-    }
-
-    /** The nodes that writing it would delete: those in the other cases of the choices on its way. */
-    List<Instance> otherCases(LoadedModel model) {
-        List<Instance> others = new ArrayList<>();
-        Path path = at.path();
-        for (SchemaNode node = at.schema(); !path.isRoot(); node = requireNonNull(node.parent())) {
-            path = path.parent();
-            for (SchemaNode sibling : inOtherCases(node)) {
-                others.add(PathResolver.logged(model, path.child(PathResolver.pathName(sibling))));
-            }
-        }
-        return others;
-    }
-
-    private static List<SchemaNode> inOtherCases(SchemaNode node) {
-        return node.choices().stream()
-                .flatMap(own -> requireNonNull(node.parent()).children().stream()
-                        .filter(sibling -> sibling.choices().stream()
-                                .anyMatch(other -> other.choice().equals(own.choice())
-                                        && !other.caseName().equals(own.caseName()))))
-                .toList();
     }
 
     /** The JSON of the node with a value as {@link #valueIn} gives it. Of an entry or a container, it has nothing but the keys. */

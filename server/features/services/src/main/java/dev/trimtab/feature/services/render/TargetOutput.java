@@ -15,6 +15,7 @@ import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.claim.WithoutServices;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.store.RecordStore;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -48,6 +49,7 @@ final class TargetOutput {
     private final TargetId target;
     private final Claims before;
     private final List<Transaction> removals;
+    private final RecordStore store;
     private final Set<Claim> added = new HashSet<>();
     private final Set<Claim> removed = new HashSet<>();
     private Set<NodeKey> redeployed = Set.of();
@@ -56,7 +58,8 @@ final class TargetOutput {
 
     private record Applied(HandChange hand, Set<NodeKey> touched, Resolution resolution, OutputWriter writer) {}
 
-    TargetOutput(Workspace workspace, TargetId target, List<Transaction> removals) {
+    TargetOutput(Workspace workspace, TargetId target, List<Transaction> removals, RecordStore store) {
+        this.store = store;
         this.removals = removals;
         this.workspace = workspace;
         this.target = target;
@@ -94,7 +97,7 @@ final class TargetOutput {
             return;
         }
         isDirty = false;
-        HandChange hand = applied == null ? HandChange.of(workspace, target, removals) : applied.hand();
+        HandChange hand = applied == null ? HandChange.of(workspace, target, removals, store) : applied.hand();
         SortedSet<NodeKey> touched = new TreeSet<>(redeployed);
         Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within))
                 .forEach(claim -> touched.add(claim.node()));
