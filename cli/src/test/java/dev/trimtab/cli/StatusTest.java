@@ -81,10 +81,11 @@ class StatusTest {
     void anAlarmIsShelvedForWholeMinutes() {
         server.answer("GET /api/v1/alarms/1a2b3c4d5e", 200, ALARM).answer("POST /entry/shelve", 200, "{}");
 
-        CommandRun run = place.run("alarms", "shelve", "1a2b3c4d5e", "--for", "90s");
+        CommandRun run = place.run("alarms", "shelve", "1a2b3c4d5e", "--for", "90s", "--request-approval");
 
         assertThat(run.out()).contains("is shelved");
         assertThat(server.received("POST /entry/shelve").body()).contains("\"minutes\":2");
+        assertThat(server.received("POST /entry/shelve").headers()).containsValue("request-approval");
         assertThat(place.run("alarms", "unshelve", "1a2b3c4d5e").err()).contains("is not shelved");
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.cli.alarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.Seconds;
@@ -89,6 +90,9 @@ public final class AlarmsCommand implements Callable<Integer> {
         @Parameters(index = "0", paramLabel = "ALARM", description = "its id, as the list shows it")
         private String id = "";
 
+        @Mixin
+        private final ApprovalOption approval = new ApprovalOption();
+
         private final Terminal terminal;
         private final String action;
         private final String done;
@@ -112,7 +116,8 @@ public final class AlarmsCommand implements Callable<Integer> {
                     throw new WrongInputException(
                             "the alarm " + id + (isShelved ? " is shelved; unshelve it first" : " is not shelved"));
                 }
-                api.send(new ApiRequest("POST", alarm.path("url").asText() + "/" + action).body(input()));
+                api.send(approval.addTo(
+                        new ApiRequest("POST", alarm.path("url").asText() + "/" + action).body(input())));
                 terminal.out().println("the alarm " + id + " is " + done);
                 return ExitCode.OK;
             }

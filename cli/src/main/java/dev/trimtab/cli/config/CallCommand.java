@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.client.Schemas;
+import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.InputFile;
 import dev.trimtab.cli.common.OutputOptions;
@@ -71,10 +72,8 @@ public final class CallCommand implements Callable<Integer> {
     @Option(names = "--list", description = "calls nothing, and lists the actions of the node at PATH")
     private boolean list;
 
-    @Option(
-            names = "--request-approval",
-            description = "if the call needs a second person, asks for that approval; see 'approvals'")
-    private boolean requestsApproval;
+    @Mixin
+    private final ApprovalOption approval = new ApprovalOption();
 
     @Mixin
     private final OutputOptions output;
@@ -99,8 +98,7 @@ public final class CallCommand implements Callable<Integer> {
             } else {
                 ApiRequest request =
                         new ApiRequest("POST", url).query("path", path.text()).body(input(api));
-                JsonNode answer = api.send(requestsApproval ? request.header("Prefer", "request-approval") : request)
-                        .body();
+                JsonNode answer = api.send(approval.addTo(request)).body();
                 output.print(answer, () -> answer.isEmpty() ? List.of("done") : Outline.lines(answer));
             }
             return ExitCode.OK;

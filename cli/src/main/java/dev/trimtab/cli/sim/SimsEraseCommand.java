@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
@@ -52,10 +53,8 @@ final class SimsEraseCommand implements Callable<Integer> {
             description = "does not ask; needed in a script")
     private boolean yes;
 
-    @Option(
-            names = "--request-approval",
-            description = "if the erasure needs a second person, asks for that approval; see 'approvals'")
-    private boolean requestsApproval;
+    @Mixin
+    private final ApprovalOption approval = new ApprovalOption();
 
     @Mixin
     private final OutputOptions output;
@@ -93,8 +92,7 @@ final class SimsEraseCommand implements Callable<Integer> {
                 .body(input);
         for (int tries = 1; ; tries++) {
             try {
-                return api.send(requestsApproval ? request.header("Prefer", "request-approval") : request)
-                        .body();
+                return api.send(approval.addTo(request)).body();
             } catch (RefusedException e) {
                 if (e.problem().status() != 504 || tries == TRIES) {
                     throw e;

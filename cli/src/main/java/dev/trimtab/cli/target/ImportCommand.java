@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
@@ -76,10 +77,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "only shows what would be imported")
     private boolean dryRun;
 
-    @Option(
-            names = "--request-approval",
-            description = "if the import needs a second person, asks for that approval; see 'approvals'")
-    private boolean requestsApproval;
+    @Mixin
+    private final ApprovalOption approval = new ApprovalOption();
 
     @Option(names = "--wait", description = "waits until the backends have the import, however long that takes")
     private boolean waits;
@@ -115,9 +114,8 @@ public final class ImportCommand implements Callable<Integer> {
                 return ExitCode.OK;
             }
             var request = new ApiRequest("POST", url).longerBy(UNLIMITED);
-            JsonNode answer = progress.during(
-                    () -> api.send(requestsApproval ? request.header("Prefer", "request-approval") : request)
-                            .body());
+            JsonNode answer =
+                    progress.during(() -> api.send(approval.addTo(request)).body());
             output.print(answer, () -> {
                 List<String> lines = new ArrayList<>(ChangeText.committed(answer));
                 lines.addAll(left(found));
