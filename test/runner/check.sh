@@ -101,7 +101,7 @@ expect 1 ' 1 failed' EXIT=1 ./trimtab test --quick -Xmx1k
 printed 'its JVM ended before its tests'
 expect 1 ' 1 failed' EXIT=1 ./trimtab test SampleTest#slow -Dany
 expect 1 ' 1 failed' HANG=1 ./trimtab test SampleTest#integration -Dtrimtab.watchdog=PT20S
-printed '^HANGS'
+printed '^HANGS SampleTest#integration'
 expect 1 '^0 passed, 1 failed' BROKEN_PAGE=1 ./trimtab test browser
 printed 'no such button'
 printed 'repeat it with: ./trimtab test browser$'

@@ -43,7 +43,7 @@ test_module() {
         dev.trimtab.testing.run.Main "$home/$files.tsv" "${@:3}") </dev/null 2>"$files.log"
     if ! grep -qx end "$files.tsv"; then
         printf 'failed\t%s\n' "$name" >>"$files.tsv"
-        report_failure "$name: its JVM ended before its tests" "$files.log" "$module"
+        report_failure "$name: its JVM ended before its tests, and the rest of them did not run" "$files.log" "$module"
     fi
     [ "$(<"$files.tsv")" != end ] || return 0 # none of its tests is selected
     counts=$(count "$files.tsv") || outcome=FAILED

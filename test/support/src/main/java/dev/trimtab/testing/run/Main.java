@@ -31,8 +31,9 @@ public final class Main {
                 .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(Path.of("target/test-classes"))))
                 .filters(selection.classes(), selection.methods(), TagFilter.includeTags(arguments[1]))
                 .build();
-        var failures = new Failures(terminal, System.getProperty("trimtab.repeat", "./trimtab test"));
-        var watchdog = new Watchdog(terminal, Duration.parse(System.getProperty("trimtab.watchdog", "P1D")));
+        String repeat = System.getProperty("trimtab.repeat", "./trimtab test");
+        var failures = new Failures(terminal, repeat);
+        var watchdog = new Watchdog(terminal, Duration.parse(System.getProperty("trimtab.watchdog", "P1D")), repeat);
         watchdog.start();
         try (var file = new PrintStream(arguments[0], UTF_8);
                 var session = LauncherFactory.openSession()) {

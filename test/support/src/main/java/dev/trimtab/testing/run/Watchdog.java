@@ -5,12 +5,15 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /** Halts a JVM in which no test has ended for too long. JUnit's timeout only interrupts, which a deadlock and a shutdown hook ignore. */
 final class Watchdog implements TestExecutionListener {
@@ -20,8 +23,13 @@ final class Watchdog implements TestExecutionListener {
     private final Semaphore progress = new Semaphore(0);
     private final PrintStream terminal;
     private final Duration timeout;
+    private final String command;
+    private volatile @Nullable TestPlan plan;
+    private volatile String last = "";
 
-    Watchdog(PrintStream terminal, Duration timeout) {
+    /** @param command runs the test whose name follows it */
+    Watchdog(PrintStream terminal, Duration timeout, String command) {
+        this.command = command;
         this.terminal = terminal;
         this.timeout = timeout;
     }
@@ -30,6 +38,16 @@ final class Watchdog implements TestExecutionListener {
     void start() {
         Thread tests = Thread.currentThread();
         Thread.ofPlatform().daemon().name("watchdog").start(() -> watch(tests));
+    }
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan started) {
+        plan = started;
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        last = TestName.of(Objects.requireNonNull(plan), test);
     }
 
     @Override
@@ -54,11 +72,12 @@ final class Watchdog implements TestExecutionListener {
     private void report(Thread tests) {
         ThreadInfo[] threads = ManagementFactory.getThreadMXBean().dumpAllThreads(false, false);
         Arrays.stream(threads).map(thread -> stack(thread, Integer.MAX_VALUE)).forEach(System.err::print);
+        String title = "\nHANGS " + last + ": no test has ended for " + timeout.toSeconds() + " s\n";
         terminal.print(Arrays.stream(threads)
                 .filter(thread -> thread.getThreadId() == tests.threadId() || isSuspect(thread))
                 .limit(THREADS_MAX)
                 .map(thread -> stack(thread, FRAMES_MAX))
-                .collect(Collectors.joining("", "\nHANGS: no test has ended for " + timeout.toSeconds() + " s\n", "")));
+                .collect(Collectors.joining("", title, "  repeat it with: " + command + " " + last + "\n")));
         terminal.flush();
     }
 
