@@ -34,6 +34,15 @@ templates:
     rules:
       - {name: port, target: d, path: "/port[name={name}]", priority: "{priority}", value: {mtu: "{mtu}"}}
       - {name: rule, when: "filtered = 'true'", target: d, path: "/rule[name={name}]", value: {action: permit}}
+  choice: |
+    model: item
+    version: 1.0.0
+    instances: /item
+    targets:
+      d: {model: dev, version: 1.0.0, name: router}
+    rules:
+      - {name: ppp, when: "filtered = 'true'", target: d, path: "/port[name={name}]", value: {ppp: {user: "{name}"}}}
+      - {name: tunnel, when: "filtered = 'false'", target: d, path: "/port[name={name}]", value: {tunnel: {peer: "{name}"}}}
   strict: |
     model: item
     version: 1.0.0

@@ -20,6 +20,7 @@ import dev.trimtab.model.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -27,7 +28,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
-/** A gNMI device in memory. It reports the defaults of its model, an update replaces a leaf-list, and others configure it too. Thread-safe. */
+/** A gNMI device in memory. It reports the defaults of its model, an update replaces a leaf-list, it deletes nodes whose {@code when} is false, and others configure it too. Thread-safe. */
 public final class Device {
     private final ServedModel served;
     private final LoadedModel model;
@@ -46,6 +47,15 @@ public final class Device {
 
     public synchronized Map<NodeKey, String> values() {
         return Values.of(Instance.root(model), root());
+    }
+
+    /** Whether the conditions of a node are true. */
+    synchronized boolean mayHave(NodeKey node) {
+        Instance at = PathResolver.resolve(model, node.path());
+        YangInstanceIdentifier parent =
+                PathResolver.resolve(model, node.path().parent()).id();
+        return NormalizedNodes.findNode(root(), parent).isEmpty()
+                || served.validator().conditions(root()).allows(parent, at.schema());
     }
 
     /** The values that it was sent since the last call. */
@@ -74,6 +84,14 @@ public final class Device {
                     .forEach(one -> TreeEdits.merge(
                             draft, model, PathResolver.resolve(model, one.path()), decode(one.path(), one.json())));
         });
+        for (Set<Instance> gone = withered(); !gone.isEmpty(); gone = withered()) {
+            Set<Instance> all = gone;
+            change(draft -> all.forEach(at -> TreeEdits.delete(draft, at)));
+        }
+    }
+
+    private Set<Instance> withered() {
+        return served.validator().validateAll(root()).withered();
     }
 
     private NormalizedNode decode(Path path, byte[] json) {

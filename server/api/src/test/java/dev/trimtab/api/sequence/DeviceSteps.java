@@ -158,7 +158,9 @@ final class DeviceSteps implements Steps {
                 actual.keySet());
         for (NodeKey node : Sets.difference(kept.get(target), intended.keySet())) {
             BrokenInvariant.unless(
-                    Objects.equals(theirs.get(node), actual.get(node)) || hasOtherCase(model, node, intended.keySet()),
+                    Objects.equals(theirs.get(node), actual.get(node))
+                            || hasOtherCase(model, node, intended.keySet())
+                            || !world.device(target).mayHave(node),
                     "a device keeps what others put there",
                     node);
         }
@@ -179,7 +181,7 @@ final class DeviceSteps implements Steps {
 
     private static boolean hasOtherCase(LoadedModel model, NodeKey node, Set<NodeKey> nodes) {
         return Nodes.otherCases(model, PathResolver.resolve(model, node.path())).stream()
-                .anyMatch(other -> nodes.contains(NodeKey.of(other.path())));
+                .anyMatch(other -> nodes.stream().map(NodeKey::path).anyMatch(other.path()::contains));
     }
 
     /** The members of each ordered list and leaf-list. */

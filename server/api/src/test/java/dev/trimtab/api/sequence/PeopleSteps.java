@@ -40,6 +40,7 @@ final class PeopleSteps implements Steps {
         verbs.verb("set", step -> world.commit(new Operation.Replace(step.target(), step.path(), step.value())))
                 .verb("merge", step -> world.commit(new Operation.Update(step.target(), step.path(), step.value())))
                 .verb("delete", step -> world.commit(new Operation.Delete(step.target(), step.path())))
+                .verb("delete-and-set", this::deleteAndSet)
                 .draw("merge $write", "merge $write", "delete $removal");
         verbs.verb("undo", step -> undo(step, Command.Undo.REQUESTED))
                 .verb("undo-refused", step -> undo(step, Command.Undo.AUTOMATIC))
@@ -80,6 +81,14 @@ final class PeopleSteps implements Steps {
                         "expect-no-alarm",
                         step -> BrokenInvariant.unless(
                                 !world.leader().raises(step.word(1)), step.line(), "it is raised"));
+    }
+
+    /** {@code delete-and-set TARGET PATH TARGET PATH VALUE} is one transaction. */
+    private void deleteAndSet(Step step) {
+        var set = new Step(step.from(2));
+        world.commit(
+                new Operation.Delete(step.target(), step.path()),
+                new Operation.Replace(set.target(), set.path(), set.value()));
     }
 
     private ConfirmedCommits confirmedCommits() {

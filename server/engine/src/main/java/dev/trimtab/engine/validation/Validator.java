@@ -15,7 +15,10 @@ import dev.trimtab.engine.xpath.XTree;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +182,19 @@ public final class Validator {
      */
     public ParameterRules parameters(SchemaNode inputOrOutput) {
         return parameters.asMap().computeIfAbsent(inputOrOutput, node -> new ParameterRules(model, node));
+    }
+
+    /** The outermost node around the nodes whose {@code when} reads a node; empty if none does. */
+    public Optional<SchemaNode> scopeOfConditionsOn(SchemaNode node) {
+        return index.readersOf(find(node)).stream()
+                .filter(reader -> reader.task() instanceof Rule rule && rule.decidesExistence())
+                .map(reader -> reader.pivot().node())
+                .min(Comparator.comparing(SchemaNode::level));
+    }
+
+    private XSchema find(SchemaNode node) {
+        SchemaNode parent = node.parent();
+        return parent == null ? schema : Objects.requireNonNull(find(parent).child(node.qname()));
     }
 
     /** The model's references to other targets. */

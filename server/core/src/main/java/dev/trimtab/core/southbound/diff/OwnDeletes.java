@@ -6,6 +6,7 @@ import dev.trimtab.core.southbound.backend.BackendUnavailableException;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.type.LeafType;
@@ -54,7 +55,31 @@ public final class OwnDeletes {
     }
 
     List<Path> paths() {
-        return List.copyOf(paths);
+        return paths.stream().map(this::withItsCase).distinct().toList();
+    }
+
+    /** A container in a case that gives way to another goes as a whole. Emptied, it keeps some devices from taking the other case. */
+    private Path withItsCase(Path deleted) {
+        if (deleted.isRoot() || !Nodes.isKnown(intended.model(), deleted)) {
+            return deleted;
+        }
+        Path outermost = deleted;
+        SchemaNode schema =
+                PathResolver.logged(intended.model(), deleted).schema().parent();
+        for (Path path = deleted.parent(); schema != null && schema.kind() == Kind.CONTAINER; path = path.parent()) {
+            if (!schema.choices().isEmpty() && givesWay(path)) {
+                outermost = path;
+            }
+            schema = schema.parent();
+        }
+        return outermost;
+    }
+
+    private boolean givesWay(Path container) {
+        return Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), container)).stream()
+                .map(Instance::path)
+                .anyMatch(other ->
+                        !Nodes.at(intended, other).isEmpty() || prior.stream().anyMatch(other::contains));
     }
 
     /** The values of others in the leaf-lists among the {@link #paths}, which have to be written again. */
@@ -132,7 +157,7 @@ public final class OwnDeletes {
                 paths.add(path);
                 return;
             }
-            if (others == null && mayBeThere(at, before)) {
+            if (others == null && !prior.contains(path) && mayBeThere(at, before)) {
                 leftBehind.add(path);
             }
         }

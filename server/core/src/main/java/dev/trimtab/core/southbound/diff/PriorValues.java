@@ -14,6 +14,7 @@ import dev.trimtab.core.store.Table;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,19 +23,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The stored record of what a shared device had where services came to write. Each node has its JSON, or the empty text if a service
- * only shares it: an entry, a container with presence, or a value of a leaf-list. Calls block. Source: ADR 112.
+ * The stored record of what a shared device had where services came to write. Calls block. Source: ADR 112.
  */
 public final class PriorValues {
-    private static final Codec<Map<NodeKey, String>> CODEC = Codec.json(PriorValues::encode, (_, json) -> decode(json));
+    private static final Codec<Map<NodeKey, Saved>> CODEC = Codec.json(PriorValues::encode, (_, json) -> decode(json));
 
-    private final Table<Map<NodeKey, String>> table;
+    private final Table<Map<NodeKey, Saved>> table;
     private final String id;
 
     public PriorValues(RecordStore store, BackendId backend) {
         this.table = table(store);
         this.id = backend.toString();
     }
+
+    /**
+     * One node of the device.
+     *
+     * @param json empty for what a service only shares: an entry, a container with presence, or a value of a leaf-list
+     * @param causes the claimed nodes that make its {@code when} false
+     * @param isDormant whether a person's value covers it, and no claim. It is then restored only if a claim comes back first.
+     */
+    public record Saved(String json, List<NodeKey> causes, boolean isDormant) {}
 
     /**
      * What a change is planned with.
@@ -45,23 +54,23 @@ public final class PriorValues {
     public record Basis(PriorValues prior, List<TargetSnapshot> sent, boolean isFirst, Claims claims) {}
 
     /** Those of all backends of a target. */
-    public static Map<NodeKey, String> of(RecordStore store, TargetId target) {
-        Map<NodeKey, String> all = new LinkedHashMap<>();
+    public static Map<NodeKey, Saved> of(RecordStore store, TargetId target) {
+        Map<NodeKey, Saved> all = new LinkedHashMap<>();
         rows(table(store), target).forEach(row -> all.putAll(row.value()));
         return all;
     }
 
     /** Deletes those of a removed target. */
     public static void remove(RecordStore store, TargetId target) {
-        Table<Map<NodeKey, String>> table = table(store);
+        Table<Map<NodeKey, Saved>> table = table(store);
         rows(table, target).forEach(row -> table.remove(row.id()));
     }
 
-    Map<NodeKey, String> read() {
+    Map<NodeKey, Saved> read() {
         return table.get(id).orElse(Map.of());
     }
 
-    void write(Map<NodeKey, String> values) throws BackendRefusedException, BackendUnavailableException {
+    void write(Map<NodeKey, Saved> values) throws BackendRefusedException, BackendUnavailableException {
         try {
             table.update(id, _ -> Optional.of(values).filter(all -> !all.isEmpty()));
         } catch (FailureException e) {
@@ -74,27 +83,38 @@ public final class PriorValues {
         }
     }
 
-    private static Table<Map<NodeKey, String>> table(RecordStore store) {
+    private static Table<Map<NodeKey, Saved>> table(RecordStore store) {
         return new Table<>(store, "services/prior/", CODEC);
     }
 
-    private static Stream<Table.Row<Map<NodeKey, String>>> rows(Table<Map<NodeKey, String>> table, TargetId target) {
+    private static Stream<Table.Row<Map<NodeKey, Saved>>> rows(Table<Map<NodeKey, Saved>> table, TargetId target) {
         return Stream.concat(table.find(target.value()).stream(), table.rows(target + "/").stream());
     }
 
     /** In their order, which is that of the entries of ordered lists. */
-    private static JsonNode encode(Map<NodeKey, String> values) {
+    private static JsonNode encode(Map<NodeKey, Saved> values) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
-        values.forEach((node, value) ->
-                json.addArray().add(node.parent()).add(node.name()).add(value));
+        values.forEach((node, saved) -> {
+            ArrayNode one =
+                    json.addArray().add(node.toString()).add(saved.json()).add(saved.isDormant());
+            saved.causes().stream().map(NodeKey::toString).forEach(one::add);
+        });
         return json;
     }
 
-    private static Map<NodeKey, String> decode(JsonNode json) {
-        Map<NodeKey, String> values = new LinkedHashMap<>();
-        json.forEach(one -> values.put(
-                new NodeKey(one.path(0).asText(), one.path(1).asText()),
-                one.path(2).asText()));
+    private static Map<NodeKey, Saved> decode(JsonNode json) {
+        Map<NodeKey, Saved> values = new LinkedHashMap<>();
+        for (JsonNode one : json) {
+            List<NodeKey> causes =
+                    one.valueStream().skip(3).map(PriorValues::key).toList();
+            values.put(
+                    key(one.path(0)),
+                    new Saved(one.path(1).asText(), causes, one.path(2).asBoolean()));
+        }
         return values;
+    }
+
+    private static NodeKey key(JsonNode text) {
+        return NodeKey.of(Path.parse(text.asText()));
     }
 }

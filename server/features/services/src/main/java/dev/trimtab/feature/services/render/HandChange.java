@@ -42,7 +42,7 @@ record HandChange(
         boolean isMigration,
         Undone undone,
         List<Undone> removals,
-        Map<NodeKey, String> prior) {
+        Map<NodeKey, PriorValues.Saved> prior) {
 
     static HandChange of(Workspace workspace, TargetId target, List<Transaction> removals, RecordStore store) {
         TargetDraft draft = workspace.draft(target);
@@ -89,12 +89,20 @@ record HandChange(
 
     /** What a device had before a service wanted the same is shared, as if it had been imported first. */
     boolean imports(Slot slot) {
-        String saved = prior.get(slot.key());
+        PriorValues.Saved saved = prior.get(slot.key());
         String value = slot.valueIn(after);
         return saved != null
                 && value != null
                 && value.equals(slot.valueIn(before))
-                && (!slot.isLeaf() || saved.equals(slot.json(value)));
+                && (!slot.isLeaf() || saved.json().equals(slot.json(value)));
+    }
+
+    /** Whether a person sets this very leaf, and not something around it. */
+    boolean sets(Slot slot) {
+        return slot.isLeaf()
+                && !restores()
+                && written.test(slot.at().id())
+                && namedPaths.contains(slot.at().path());
     }
 
     /** Whether it ends the override of the nodes that it names. */
@@ -111,6 +119,7 @@ record HandChange(
         return Streams.concat(
                 edits.stream().map(Edit::path),
                 byName ? namedPaths.stream() : Stream.empty(),
-                prior.keySet().stream().map(NodeKey::path));
+                prior.keySet().stream().map(NodeKey::path),
+                undone.shared());
     }
 }

@@ -115,23 +115,31 @@ final class OutputWriter implements Consumer<TreeDraft> {
 
     /** Until a draft is finished, it keeps an emptied leaf-list, and the containers around that. */
     private static boolean holdsValues(SchemaNode schema, DataContainerNode node, boolean defaultsCount) {
-        return node.body().stream().anyMatch(child -> {
-            SchemaNode own = child instanceof ChoiceNode
-                    ? schema
-                    : requireNonNull(schema.child(child.name().getNodeType()));
-            return switch (child) {
-                case ChoiceNode choice -> holdsValues(own, choice, defaultsCount);
-                case ContainerNode container -> own.presence() || holdsValues(own, container, defaultsCount);
-                case NormalizedNodeContainer<?> list when list.isEmpty() -> false;
-                default -> !own.isKey() && (defaultsCount || !Nodes.isDefault(own, child));
-            };
-        });
+        return node.body().stream()
+                .anyMatch(child -> isValue(
+                        child instanceof ChoiceNode
+                                ? schema
+                                : requireNonNull(schema.child(child.name().getNodeType())),
+                        child,
+                        defaultsCount));
+    }
+
+    private static boolean isValue(SchemaNode schema, NormalizedNode node, boolean defaultsCount) {
+        return switch (node) {
+            case ChoiceNode choice -> holdsValues(schema, choice, defaultsCount);
+            case ContainerNode container -> schema.presence() || holdsValues(schema, container, defaultsCount);
+            case NormalizedNodeContainer<?> list when list.isEmpty() -> false;
+            default -> !schema.isKey() && (defaultsCount || !Nodes.isDefault(schema, node));
+        };
     }
 
     private void checkCases(TreeDraft draft, Slot slot, Claim claim) {
         for (Instance other : Nodes.otherCases(model, slot.at())) {
             Optional<Claim> owner = resolution.claims().within(other.path()).findFirst();
-            if (owner.isPresent() || draft.read(other.id()).isPresent()) {
+            if (owner.isPresent()
+                    || draft.read(other.id())
+                            .filter(node -> isValue(other.schema(), node, true))
+                            .isPresent()) {
                 conflicts.add(new Conflict.OtherCase(claim, other.path(), owner));
             }
         }

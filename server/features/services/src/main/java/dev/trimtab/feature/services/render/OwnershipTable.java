@@ -41,6 +41,9 @@ public final class OwnershipTable {
         GIVE_BACK("`adopt` is unset, or undone", ImmutableMap.of(Owner.ADOPTED, Owner.SHARED)),
         CLAIM("the first instance wants it", ImmutableMap.of(Owner.NOBODY, Owner.SERVICE, Owner.PERSON, Owner.SHARED)),
         ADOPT("an instance that wants it has `adopt`", ImmutableMap.of(Owner.SHARED, Owner.ADOPTED)),
+        KEEP(
+                "a person sets the leaf in the transaction that releases it",
+                ImmutableMap.of(Owner.SERVICE, Owner.SHARED)),
         RELEASE(
                 "the last instance no longer wants it",
                 ImmutableMap.of(Owner.SERVICE, Owner.NOBODY, Owner.SHARED, Owner.PERSON)),

@@ -25,7 +25,7 @@ record Refusals(Command command, Authorizer authorizer) {
     static final String RULE = "service";
     static final String KEPT_FOR_PEOPLE =
             "stays without its service, because it has values that a person or a loop has set;"
-                    + " delete those first, or detach the instance";
+                    + " delete those first, set what they need in the same transaction, or detach the instance";
 
     FailureException of(ServiceInstance instance, String message) {
         return mayRead(instance)

@@ -134,6 +134,7 @@ final class Resolution {
             on(OwnerEvent.CLAIM, old == null);
             on(OwnerEvent.ADOPT, owner == Owner.SHARED && after.adopter(key).isPresent());
             if (winner == null) {
+                on(OwnerEvent.KEEP, value != null && hand.sets(slot));
                 on(OwnerEvent.RELEASE, true);
                 release(requireNonNull(old));
             } else {

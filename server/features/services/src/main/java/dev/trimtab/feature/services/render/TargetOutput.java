@@ -155,7 +155,7 @@ final class TargetOutput {
             throw refusals.of(target, conflict);
         });
         resolution.transferred.forEach(claim -> refusals.requireMayTransfer(target, claim));
-        refusals.requireValid(target, workspace.draft(target).violations(), after, applied.writer().inUse);
+        refusals.requireValid(target, workspace.draft(target).violations(), after, staying(applied));
         boolean isSame = added.isEmpty()
                 && removed.isEmpty()
                 && applied.touched().stream().allMatch(node -> hasSameMarks(node, after));
@@ -174,6 +174,15 @@ final class TargetOutput {
                 sharesBefore(applied),
                 referable,
                 records.changes(workspace.command(), target, applied.touched(), before, after)));
+    }
+
+    /** The entries that stay for people, and lose output. */
+    private static List<Path> staying(Applied last) {
+        Stream<Path> incomplete = last.resolution().released.stream()
+                .filter(slot -> slot.at().schema().mandatory())
+                .map(Slot::holder)
+                .filter(entry -> !entry.isRoot());
+        return Stream.concat(last.writer().inUse.stream(), incomplete).toList();
     }
 
     /** Where a value is overridden, a change of its claims makes no edit. These lead from what was to come back to what is wanted now. */

@@ -10,6 +10,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,13 @@ final class Undone {
     /** Whether a person had a share in a node; empty if the change left that as it was. */
     Optional<Boolean> wasPreset(NodeKey node) {
         return shares.isEmpty() ? Optional.empty() : Optional.ofNullable(shares.get(node.toString()));
+    }
+
+    /** Where the change gave a person a share. It need not have an edit there. */
+    Stream<Path> shared() {
+        return shares.entrySet().stream()
+                .filter(one -> !one.getValue())
+                .map(one -> NodeKey.of(Path.parse(one.getKey())).path());
     }
 
     /** Whether the change has an edit at or above a node. */
