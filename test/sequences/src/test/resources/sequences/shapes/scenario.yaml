@@ -41,8 +41,16 @@ templates:
     targets:
       d: {model: dev, version: 1.0.0, name: router}
     rules:
-      - {name: ppp, when: "filtered = 'true'", target: d, path: "/port[name={name}]", value: {ppp: {user: "{name}"}}}
+      - {name: ppp, when: "filtered = 'true'", target: d, path: "/port[name={name}]", value: {ppp: {user: "{name}", auth: [chap, eap], link: [{id: a, weight: 1}, {id: own}]}}}
       - {name: tunnel, when: "filtered = 'false'", target: d, path: "/port[name={name}]", value: {tunnel: {peer: "{name}"}}}
+  legacy: |
+    model: item
+    version: 1.0.0
+    instances: /item
+    targets:
+      d: {model: dev, version: 1.0.0, name: router}
+    rules:
+      - {name: port, target: d, path: "/port[name={name}]", value: {mtu: "{mtu}", legacy: "{fixed}"}}
   strict: |
     model: item
     version: 1.0.0

@@ -66,7 +66,7 @@ final class FalseConditions {
         return lost.stream().map(Instance::path).toList();
     }
 
-    private NormalizedNode edited(NormalizedNode tree, Consumer<TreeDraft> edit) {
+    NormalizedNode edited(NormalizedNode tree, Consumer<TreeDraft> edit) {
         var draft = new TreeDraft(model.newOperationalTree().takeSnapshot().newModification());
         TreeEdits.put(draft, model, Instance.root(model), tree);
         edit.accept(draft);

@@ -2,6 +2,7 @@ package dev.trimtab.core.southbound.diff;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -92,5 +94,30 @@ public final class Nodes {
                                 .anyMatch(other -> other.choice().equals(own.choice())
                                         && !other.caseName().equals(own.caseName()))))
                 .toList();
+    }
+
+    /** Whether a configuration has a node with just this content. */
+    static boolean isIn(TargetSnapshot configuration, Match node) {
+        return at(configuration, node.instance().path()).stream()
+                .anyMatch(ours -> ours.node().equals(node.node()));
+    }
+
+    static boolean has(TargetSnapshot configuration, NodeKey node) {
+        return at(configuration, node.path()).stream().anyMatch(found -> has(found, node));
+    }
+
+    /** For a value of a leaf-list, a lookup is enough, except in a union whose members have the same texts. */
+    static boolean has(Match found, NodeKey node) {
+        String wanted = node.value().orElse(null);
+        if (wanted == null || !(found.node() instanceof LeafSetNode<?> list)) {
+            return wanted == null;
+        }
+        SchemaNode schema = found.instance().schema();
+        return (schema.type().takes(wanted)
+                        && list.childByArg(new NodeWithValue<>(
+                                        schema.qname(), schema.type().parse(wanted)))
+                                != null)
+                || list.body().stream()
+                        .anyMatch(one -> schema.type().canonical(one.body()).equals(wanted));
     }
 }

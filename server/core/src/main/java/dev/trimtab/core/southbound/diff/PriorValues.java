@@ -41,9 +41,28 @@ public final class PriorValues {
      *
      * @param json empty for what a service only shares: an entry, a container with presence, or a value of a leaf-list
      * @param causes the claimed nodes that make its {@code when} false
-     * @param isDormant whether a person's value covers it, and no claim. It is then restored only if a claim comes back first.
      */
-    public record Saved(String json, List<NodeKey> causes, boolean isDormant) {}
+    public record Saved(String json, List<NodeKey> causes, Cover cover) {
+        Saved with(Cover next) {
+            return new Saved(json, causes, next);
+        }
+
+        Saved withCauses(List<NodeKey> more) {
+            return new Saved(
+                    json,
+                    Stream.concat(causes.stream(), more.stream()).distinct().toList(),
+                    cover);
+        }
+    }
+
+    /** What covers a saved node. The names are stored. */
+    public enum Cover {
+        SERVICE,
+        /** It is restored only if a claim comes back first, as by the undo of a detach. */
+        PERSON,
+        /** It is on its way back to the device. */
+        NOTHING
+    }
 
     /**
      * What a change is planned with.
@@ -95,8 +114,10 @@ public final class PriorValues {
     private static JsonNode encode(Map<NodeKey, Saved> values) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
         values.forEach((node, saved) -> {
-            ArrayNode one =
-                    json.addArray().add(node.toString()).add(saved.json()).add(saved.isDormant());
+            ArrayNode one = json.addArray()
+                    .add(node.toString())
+                    .add(saved.json())
+                    .add(saved.cover().name());
             saved.causes().stream().map(NodeKey::toString).forEach(one::add);
         });
         return json;
@@ -109,7 +130,10 @@ public final class PriorValues {
                     one.valueStream().skip(3).map(PriorValues::key).toList();
             values.put(
                     key(one.path(0)),
-                    new Saved(one.path(1).asText(), causes, one.path(2).asBoolean()));
+                    new Saved(
+                            one.path(1).asText(),
+                            causes,
+                            Cover.valueOf(one.path(2).asText())));
         }
         return values;
     }
