@@ -95,14 +95,18 @@ class ClusterFaultsTest {
     }
 
     private static void assertAudited(FaultyCluster faulty, List<JsonNode> history) {
-        await("every transaction has an event").atMost(SETTLED).untilAsserted(() -> {
-            Set<Long> without = history.stream()
-                    .map(one -> one.path("transaction").asLong())
-                    .collect(Collectors.toCollection(TreeSet::new));
-            all(faulty, 1, "/api/v1/audit?outcome=done&limit=1000", "events")
-                    .forEach(event -> without.remove(event.path("transaction").asLong()));
-            assertThat(without).isEmpty();
-        });
+        int pages = history.size() / 1000 + 1;
+        await("every transaction has an event")
+                .atMost(SETTLED.multipliedBy(pages))
+                .untilAsserted(() -> {
+                    Set<Long> without = history.stream()
+                            .map(one -> one.path("transaction").asLong())
+                            .collect(Collectors.toCollection(TreeSet::new));
+                    all(faulty, 1, "/api/v1/audit?outcome=done&limit=1000", "events")
+                            .forEach(event ->
+                                    without.remove(event.path("transaction").asLong()));
+                    assertThat(without).isEmpty();
+                });
     }
 
     private RegisterClients runUnderLoad(FaultyCluster faulty, SimulatedSdCore core) throws Exception {

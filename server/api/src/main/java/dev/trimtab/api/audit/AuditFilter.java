@@ -37,6 +37,9 @@ public record AuditFilter(
         }
     }
 
+    /** Parsing a time takes far longer than comparing two. */
+    private record Timed(Instant time, JsonNode event) {}
+
     /** Finds one event more than the page has, which tells whether there is a next one. */
     public static AuditFilter of(AuditQuery query) {
         Instant before = Instant.EPOCH.plus(query.before(), ChronoUnit.MICROS);
@@ -59,15 +62,17 @@ public record AuditFilter(
     Found search(Path folder, BiConsumer<Instant, Instant> gaps) throws IOException {
         var search = new AuditSearch(query(), gaps);
         List<Path> files = Files.isDirectory(folder) ? AuditFiles.newestFirst(folder) : List.of();
-        var newest = new PriorityQueue<JsonNode>(Comparator.comparing(AuditMerge::time));
+        var newest = new PriorityQueue<Timed>(Comparator.comparing(Timed::time));
         for (Path file : files) {
             try {
-                Instant oldest = newest.size() < limit ? search.query().since() : AuditMerge.time(newest.element());
+                Instant oldest = newest.size() < limit
+                        ? search.query().since()
+                        : newest.element().time();
                 if (Files.getLastModifiedTime(file).toInstant().plusSeconds(1).isBefore(oldest)) {
                     continue;
                 }
                 search.forEachMatch(file, files, event -> {
-                    newest.add(event);
+                    newest.add(new Timed(AuditMerge.time(event), event));
                     if (newest.size() > limit) {
                         newest.remove();
                     }
@@ -76,7 +81,7 @@ public record AuditFilter(
                 // It has just been deleted for its age.
             }
         }
-        return new Found(List.copyOf(newest));
+        return new Found(newest.stream().map(Timed::event).toList());
     }
 
     private AuditQuery query() {
