@@ -42,7 +42,8 @@ templates:
       d: {model: dev, version: 1.0.0, name: router}
     rules:
       - {name: ppp, when: "filtered = 'true'", target: d, path: "/port[name={name}]", value: {ppp: {user: "{name}", auth: [chap, eap], link: [{id: a, weight: 1}, {id: own}]}}}
-      - {name: tunnel, when: "filtered = 'false'", target: d, path: "/port[name={name}]", value: {tunnel: {peer: "{name}"}}}
+      - {name: tunnel, when: "filtered = 'false' and not(fixed)", target: d, path: "/port[name={name}]", value: {tunnel: {peer: "{name}"}}}
+      - {name: realm, when: fixed, target: d, path: "/port[name={name}]", value: {ppp: {realm: "{fixed}"}}}
   legacy: |
     model: item
     version: 1.0.0

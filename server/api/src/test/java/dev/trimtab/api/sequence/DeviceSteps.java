@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -97,7 +98,11 @@ final class DeviceSteps implements Steps {
                 Maps.filterKeys(device.values(), node -> at.path().contains(node.path()));
         Map<NodeKey, String> wanted = Values.of(
                 at, ValueReader.readAnnotated(device.model(), at, step.value()).node());
-        BrokenInvariant.unless(found.equals(wanted), step.line(), found);
+        BrokenInvariant.unless(
+                found.equals(wanted)
+                        && orders(device.model(), found.keySet()).equals(orders(device.model(), wanted.keySet())),
+                step.line(),
+                found);
     }
 
     @Override
@@ -160,6 +165,7 @@ final class DeviceSteps implements Steps {
             BrokenInvariant.unless(
                     Objects.equals(theirs.get(node), actual.get(node))
                             || hasOtherCase(model, node, intended.keySet())
+                            || sharesItsCase(model, node, intended.keySet())
                             || !world.device(target).mayHave(node),
                     "a device keeps what others put there",
                     node);
@@ -182,6 +188,14 @@ final class DeviceSteps implements Steps {
     private static boolean hasOtherCase(LoadedModel model, NodeKey node, Set<NodeKey> nodes) {
         return Nodes.otherCases(model, PathResolver.resolve(model, node.path())).stream()
                 .anyMatch(other -> nodes.stream().map(NodeKey::path).anyMatch(other.path()::contains));
+    }
+
+    /** A case that was displaced returns as a whole, when services have left its choice. */
+    private static boolean sharesItsCase(LoadedModel model, NodeKey node, Set<NodeKey> nodes) {
+        return Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent)
+                .filter(path ->
+                        !PathResolver.resolve(model, path).schema().choices().isEmpty())
+                .anyMatch(path -> nodes.stream().map(NodeKey::path).anyMatch(path::contains));
     }
 
     /** The members of each ordered list and leaf-list. */

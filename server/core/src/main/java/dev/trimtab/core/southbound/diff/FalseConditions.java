@@ -49,7 +49,7 @@ final class FalseConditions {
         });
     }
 
-    /** The nodes of a device's tree that go when it gets what is intended in some scopes. */
+    /** The nodes of a device's tree that go when it gets what is intended in some scopes. A list goes as a whole. */
     List<Path> lost(NormalizedNode present, Collection<Path> scopes) {
         String json = new String(Difference.json(model.root(), present), StandardCharsets.UTF_8);
         NormalizedNode tree = TreeEdits.decode(model, Instance.root(model), json);
@@ -63,7 +63,10 @@ final class FalseConditions {
         while (lost.addAll(Sets.difference(validator.validateAll(tree).withered(), falseAlready))) {
             tree = edited(tree, draft -> lost.forEach(at -> TreeEdits.delete(draft, at)));
         }
-        return lost.stream().map(Instance::path).toList();
+        return lost.stream()
+                .map(at -> at.isEntry() ? Nodes.list(at.path()) : at.path())
+                .distinct()
+                .toList();
     }
 
     NormalizedNode edited(NormalizedNode tree, Consumer<TreeDraft> edit) {

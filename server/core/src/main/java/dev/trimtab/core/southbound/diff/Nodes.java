@@ -69,6 +69,12 @@ public final class Nodes {
                 : Set.copyOf(schema.defaults()).equals(Set.copyOf(texts));
     }
 
+    /** Whether a path is at or below another, which may name a list as a whole. */
+    static boolean isWithin(Path path, Path top) {
+        return Stream.iterate(path, at -> !at.isRoot(), Path::parent)
+                .anyMatch(at -> at.equals(top) || list(at).equals(top));
+    }
+
     /** The list of an entry. */
     public static Path list(Path entry) {
         return entry.parent().child(entry.elements().getLast().name());

@@ -78,8 +78,8 @@ public final class OwnDeletes {
     private boolean givesWay(Path container) {
         return Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), container)).stream()
                 .map(Instance::path)
-                .anyMatch(other ->
-                        !Nodes.at(intended, other).isEmpty() || prior.stream().anyMatch(other::contains));
+                .anyMatch(other -> !Nodes.at(intended, other).isEmpty()
+                        || prior.stream().anyMatch(path -> Nodes.isWithin(path, other)));
     }
 
     /** The values of others in the leaf-lists among the {@link #paths}, which have to be written again. */

@@ -107,7 +107,7 @@ final class PriorReader {
                 .distinct()
                 .toList();
         SetMultimap<Path, NodeKey> scopes = LinkedHashMultimap.create();
-        nodes.forEach(node -> Stream.concat(Stream.of(node.path()), otherCases(model, node))
+        nodes.forEach(node -> Stream.concat(withItsCases(node), otherCases(model, node))
                 .flatMap(path -> conditions.scope(path).stream())
                 .forEach(scope -> scopes.put(scope, node)));
         List<Path> paths = Streams.concat(
@@ -116,15 +116,29 @@ final class PriorReader {
         NormalizedNode present = device.around(paths, intended).root();
         nodes.stream().filter(this::isNew).forEach(node -> saveOverwritten(node, present));
         otherCases.forEach(path -> saveDisplaced(path, present));
+        values.replaceAll(
+                (node, saved) -> saved.causes().isEmpty() ? saved : saved.withCauses(causes(node.path(), scopes)));
         for (Path lost : scopes.isEmpty() ? List.<Path>of() : conditions.lost(present, scopes.keySet())) {
-            List<NodeKey> causes = Stream.iterate(lost, path -> !path.isRoot(), Path::parent)
-                    .flatMap(path -> scopes.get(path).stream())
-                    .toList();
+            List<NodeKey> causes = causes(lost, scopes);
             if (!causes.isEmpty()) {
                 saveDisplaced(lost, present);
                 values.replaceAll((node, saved) -> isWithin(node, lost) ? saved.withCauses(causes) : saved);
             }
         }
+    }
+
+    /** A node, and those above it that are in a case. */
+    private Stream<Path> withItsCases(NodeKey node) {
+        return Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent)
+                .filter(path -> path.equals(node.path())
+                        || !PathResolver.logged(model, path).schema().choices().isEmpty());
+    }
+
+    /** The writes that may make the condition of a node false, or keep it so. */
+    private static List<NodeKey> causes(Path node, SetMultimap<Path, NodeKey> scopes) {
+        return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
+                .flatMap(path -> scopes.get(path).stream())
+                .toList();
     }
 
     /** Our own value may have stayed on the device, as a mandatory leaf does. It replaces nothing that is saved. */
@@ -191,7 +205,7 @@ final class PriorReader {
 
     /** Compares texts first, since a path takes long to parse. */
     private static boolean isWithin(NodeKey node, Path top) {
-        return node.toString().startsWith(top.toString()) && top.contains(node.path());
+        return node.toString().startsWith(top.toString()) && Nodes.isWithin(node.path(), top);
     }
 
     /** A default that the device reports is nobody's. */

@@ -14,6 +14,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.Comparator;
@@ -65,7 +66,8 @@ final class PriorState {
         return values.entrySet().stream()
                 .filter(one -> one.getValue().cover() == Cover.NOTHING)
                 .flatMap(one -> decode(intended.model(), one.getKey(), one.getValue()).stream())
-                .filter(saved -> !sent.stream().allMatch(one -> Nodes.isIn(one, saved)))
+                .filter(saved -> saved.instance().schema().kind() != SchemaNode.Kind.LEAF
+                        || !sent.stream().allMatch(one -> Nodes.isIn(one, saved)))
                 .sorted(Comparator.comparing(
                         saved -> saved.instance().path().elements().size()))
                 .toList();

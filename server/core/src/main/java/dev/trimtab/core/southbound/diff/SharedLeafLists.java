@@ -120,17 +120,20 @@ public final class SharedLeafLists {
         }
     }
 
-    /** The values of others keep their positions. Ours take the other positions, in our order, and then come last. */
+    /** The values of others keep their positions. Ours take the other positions, in our order. A new one stands before its successor, or last. */
     private Edit merged(Match ours, NormalizedNode theirs) {
         Instance at = ours.instance();
         Set<String> sent = ours(at);
         Set<String> wanted = texts(at.schema(), ours.node()).collect(Collectors.toSet());
+        Set<String> present = texts(at.schema(), theirs).collect(Collectors.toSet());
         Iterator<?> next = values(ours.node()).iterator();
         List<Object> all = new ArrayList<>();
         values(theirs).forEach(value -> {
             String text = text(at.schema(), value);
             if (wanted.contains(text) && next.hasNext()) {
-                all.add(next.next());
+                do {
+                    all.add(next.next());
+                } while (next.hasNext() && !present.contains(text(at.schema(), all.getLast())));
             } else if (!sent.contains(text)) {
                 all.add(value);
             }
