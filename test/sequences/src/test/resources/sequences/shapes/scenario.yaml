@@ -52,6 +52,7 @@ templates:
       d: {model: dev, version: 1.0.0, name: router}
     rules:
       - {name: port, target: d, path: "/port[name={name}]", value: {mtu: "{mtu}", legacy: "{fixed}"}}
+      - {name: dhcp, when: "filtered = 'true'", target: d, path: "/port[name={name}]", value: {dhcp: true}}
   strict: |
     model: item
     version: 1.0.0

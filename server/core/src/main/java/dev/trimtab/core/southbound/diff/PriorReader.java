@@ -1,6 +1,7 @@
 package dev.trimtab.core.southbound.diff;
 
 import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.claim.Claim;
@@ -22,9 +23,11 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -42,6 +45,9 @@ final class PriorReader {
     private final FalseConditions conditions;
     private final Map<NodeKey, Saved> values;
 
+    /** The saved nodes that had causes before this change, and whose state on the device is not read yet. */
+    private final Set<NodeKey> unread;
+
     /** @param values what is saved already; it is added to */
     PriorReader(PriorValues.Basis basis, TargetSnapshot intended, DeviceReads device, Map<NodeKey, Saved> values) {
         this.sent = basis.sent();
@@ -51,6 +57,8 @@ final class PriorReader {
         this.device = device;
         this.conditions = new FalseConditions(intended);
         this.values = values;
+        this.unread = new HashSet<>(
+                Maps.filterValues(values, saved -> !saved.causes().isEmpty()).keySet());
     }
 
     /** Saves nothing if the device does not tell. */
@@ -116,8 +124,7 @@ final class PriorReader {
         NormalizedNode present = device.around(paths, intended).root();
         nodes.stream().filter(this::isNew).forEach(node -> saveOverwritten(node, present));
         otherCases.forEach(path -> saveDisplaced(path, present));
-        values.replaceAll(
-                (node, saved) -> saved.causes().isEmpty() ? saved : saved.withCauses(causes(node.path(), scopes)));
+        values.replaceAll((node, saved) -> saved.causes().isEmpty() ? saved : withCauses(node, saved, scopes, present));
         for (Path lost : scopes.isEmpty() ? List.<Path>of() : conditions.lost(present, scopes.keySet())) {
             List<NodeKey> causes = causes(lost, scopes);
             if (!causes.isEmpty()) {
@@ -125,6 +132,16 @@ final class PriorReader {
                 values.replaceAll((node, saved) -> isWithin(node, lost) ? saved.withCauses(causes) : saved);
             }
         }
+    }
+
+    /** The writes may keep the condition of a lost node false. One that the device has again is covered by itself alone. */
+    private Saved withCauses(NodeKey node, Saved saved, SetMultimap<Path, NodeKey> scopes, NormalizedNode present) {
+        List<NodeKey> more = causes(node.path(), scopes);
+        boolean isBack = !more.isEmpty()
+                && unread.remove(node)
+                && Nodes.isKnown(model, node.path())
+                && !PathResolver.expand(model, node.path(), present).isEmpty();
+        return isBack ? new Saved(saved.json(), List.of(), saved.cover()) : saved.withCauses(more);
     }
 
     /** A node, and those above it that are in a case. */
