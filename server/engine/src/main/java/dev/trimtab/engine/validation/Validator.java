@@ -17,7 +17,6 @@ import dev.trimtab.model.Violation;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -186,15 +185,17 @@ public final class Validator {
 
     /** The outermost node around the nodes whose {@code when} reads a node; empty if none does. */
     public Optional<SchemaNode> scopeOfConditionsOn(SchemaNode node) {
-        return index.readersOf(find(node)).stream()
+        return find(node).stream()
+                .flatMap(read -> index.readersOf(read).stream())
                 .filter(reader -> reader.task() instanceof Rule rule && rule.decidesExistence())
                 .map(reader -> reader.pivot().node())
                 .min(Comparator.comparing(SchemaNode::level));
     }
 
-    private XSchema find(SchemaNode node) {
+    /** Empty for state, which no constraint of a configuration reads. */
+    private Optional<XSchema> find(SchemaNode node) {
         SchemaNode parent = node.parent();
-        return parent == null ? schema : Objects.requireNonNull(find(parent).child(node.qname()));
+        return parent == null ? Optional.of(schema) : find(parent).map(above -> above.child(node.qname()));
     }
 
     /** The model's references to other targets. */
