@@ -9,6 +9,7 @@ import dev.trimtab.engine.schema.TreeDraft;
 import java.util.ArrayList;
 import java.util.List;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerChild;
@@ -100,9 +101,17 @@ final class TreeMerge {
         YangInstanceIdentifier choice = parent;
         for (ChoiceStep step : schema.choices().reversed()) {
             for (DataSchemaNode other : step.otherCases()) {
-                TreeRemoval.remove(m, choice, other);
+                if (!schema.config() || other.effectiveConfig().orElse(true) || has(m, choice, other)) {
+                    TreeRemoval.remove(m, choice, other);
+                }
             }
             choice = choice.coerceParent();
         }
+    }
+
+    /** A tree of configuration has no place for state, and refuses even its deletion. */
+    private static boolean has(TreeDraft m, YangInstanceIdentifier choice, DataSchemaNode state) {
+        return m.read(choice).orElse(null) instanceof ChoiceNode node
+                && node.childByArg(NodeIdentifier.create(state.getQName())) != null;
     }
 }

@@ -96,9 +96,10 @@ public final class Nodes {
     private static List<SchemaNode> inOtherCases(SchemaNode node) {
         return node.choices().stream()
                 .flatMap(own -> requireNonNull(node.parent()).children().stream()
-                        .filter(sibling -> sibling.choices().stream()
-                                .anyMatch(other -> other.choice().equals(own.choice())
-                                        && !other.caseName().equals(own.caseName()))))
+                        .filter(sibling -> sibling.config()
+                                && sibling.choices().stream()
+                                        .anyMatch(other -> other.choice().equals(own.choice())
+                                                && !other.caseName().equals(own.caseName()))))
                 .toList();
     }
 
