@@ -107,7 +107,7 @@ printed 'no such button'
 printed 'repeat it with: ./trimtab test browser$'
 
 # A module is built without the others. A missing program is a failure only in CI.
-touch -d '1 minute ago' target/built
+touch -d '1 day ago' target/built
 expect 0 '^3 passed, 0 failed, 1 skipped$' CI= ./trimtab test app
 called 1 '^mvnw .*-pl server/app -am'
 printed 'gnmic is not installed: test/tools/install.sh gnmic'

@@ -189,7 +189,7 @@ public final class Validator {
                 .flatMap(read -> index.readersOf(read).stream())
                 .filter(reader -> reader.task() instanceof Rule rule && rule.decidesExistence())
                 .map(reader -> reader.pivot().node())
-                .min(Comparator.comparing(SchemaNode::level));
+                .min(Comparator.comparingInt(SchemaNode::level));
     }
 
     /** Empty for state, which no constraint of a configuration reads. */

@@ -68,7 +68,7 @@ final class PriorState {
                 .flatMap(one -> decode(intended.model(), one.getKey(), one.getValue()).stream())
                 .filter(saved -> saved.instance().schema().kind() != SchemaNode.Kind.LEAF
                         || !sent.stream().allMatch(one -> Nodes.isIn(one, saved)))
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         saved -> saved.instance().path().elements().size()))
                 .toList();
     }
