@@ -133,9 +133,19 @@ public final class ServiceSteps implements Steps {
     private List<Map<NodeKey, String>> everything() {
         return Stream.concat(
                         world.targets().stream().map(world::snapshot).map(Values::of),
-                        world.targetsWithDevices().stream()
-                                .map(target -> world.device(target).values()))
+                        world.targetsWithDevices().stream().map(this::onDevice))
                 .toList();
+    }
+
+    /** A leaf-list in which a person has a value is sent as a whole, so the values of others in it do not count. */
+    private Map<NodeKey, String> onDevice(TargetId target) {
+        Map<NodeKey, String> intended = Values.of(world.snapshot(target));
+        var lists = world.ofPeople(world.snapshot(target)).keySet().stream()
+                .filter(node -> node.value().isPresent())
+                .map(NodeKey::path)
+                .toList();
+        return Map.copyOf(Maps.filterKeys(
+                world.device(target).values(), node -> intended.containsKey(node) || !lists.contains(node.path())));
     }
 
     @Override

@@ -29,7 +29,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * @param before equal to {@code after} if the target is new or is migrated
  * @param written whether the command names a node
  * @param removals see {@link Removals}
- * @param prior what the device had before services, if the command replaces the whole target as an import does; otherwise empty
+ * @param prior what the device had before services, if the command changes the target by replacing all of it, as an import does; otherwise empty
  */
 record HandChange(
         Command command,
@@ -49,10 +49,11 @@ record HandChange(
         Renderer.Configuration after = draft.after();
         Renderer.Configuration before = workspace.before(target).orElse(after);
         boolean isMigration = !before.served().equals(after.served());
-        boolean replacesAll = workspace.command().operations().stream()
-                .anyMatch(one -> one instanceof Operation.Replace
-                        && one.target().equals(target)
-                        && one.path().isRoot());
+        boolean replacesAll = !draft.edits().isEmpty()
+                && workspace.command().operations().stream()
+                        .anyMatch(one -> one instanceof Operation.Replace
+                                && one.target().equals(target)
+                                && one.path().isRoot());
         return new HandChange(
                 workspace.command(),
                 after.served().model(),
