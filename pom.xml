@@ -29,14 +29,21 @@
     <module>model-plugins/fabric</module>
     <module>server/engine</module>
     <module>server/core</module>
+    <module>server/store</module>
+    <module>server/reviews</module>
+    <module>server/queries</module>
+    <module>server/southbound</module>
+    <module>server/southbound/gnmi</module>
+    <module>server/southbound/netconf</module>
+    <module>server/southbound/adapters</module>
+    <module>server/access</module>
+    <module>server/cluster</module>
+    <module>server/instruments</module>
     <module>api-gen</module>
     <module>model-tools</module>
     <module>portal</module>
     <module>workflow</module>
-    <module>server/store</module>
     <module>server/api</module>
-    <module>server/southbound</module>
-    <module>server/netconf</module>
     <module>server/plugins</module>
     <module>server/features</module>
     <module>server/features/approvals</module>
@@ -425,6 +432,41 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-southbound</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-southbound-gnmi</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-adapter-host</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-queries</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-reviews</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-access</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-instruments</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

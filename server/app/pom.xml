@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-southbound-gnmi</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-netconf</artifactId>
     </dependency>
     <dependency>
@@ -141,6 +145,20 @@
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-store</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-southbound</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-access</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -15,7 +15,15 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-southbound</artifactId>
+      <artifactId>trimtab-adapter-host</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-access</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>

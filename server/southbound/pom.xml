@@ -10,20 +10,12 @@
   </parent>
 
   <artifactId>trimtab-southbound</artifactId>
-  <name>Trimtab: connections to backends</name>
+  <name>Trimtab: delivery to backends</name>
 
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-adapter-kit</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-inprocess</artifactId>
+      <artifactId>trimtab-core</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
@@ -34,16 +26,7 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-store</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-api</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
+      <artifactId>trimtab-aether-2.0</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -51,5 +34,32 @@
       <artifactId>trimtab-aether-2.1</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-provisioning</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Its fixtures serve the tests of other modules too. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

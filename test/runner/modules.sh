@@ -11,7 +11,7 @@ any_tests='any() | none()'
 modules() {
     local module
     for module in $({
-        printf '%s\n' test/{fixtures,conformance} server/{app,api,core,store,engine} test/{compatibility,models} adapters/{lifecycle,sd-core}
+        printf '%s\n' test/{fixtures,conformance} server/{app,api,core,southbound,store,engine} test/{compatibility,models} adapters/{lifecycle,sd-core}
         sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml
     } | awk '!seen[$0]++'); do
         [ ! -d "$module/src/test/java" ] || echo "$module"

@@ -14,7 +14,7 @@
 set -uo pipefail
 
 GNMIC=0.45.0
-OPA=1.17.0        # the newest that conda-forge has; compiles the policy as well: with another version, server/api/src/main/rego/build.sh gives other bytes
+OPA=1.17.0        # the newest that conda-forge has; compiles the policy as well: with another version, server/access/src/main/rego/build.sh gives other bytes
 PYGNMI=0.8.15
 AIOSMTPD=1.4.6     # an SMTP server
 BUF=1.75.0

@@ -15,7 +15,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-southbound</artifactId>
+      <artifactId>trimtab-adapter-host</artifactId>
     </dependency>
     <dependency>
       <groupId>org.eclipse.angus</groupId>

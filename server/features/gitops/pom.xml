@@ -19,7 +19,7 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-southbound</artifactId>
+      <artifactId>trimtab-adapter-host</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -1,14 +1,14 @@
 package dev.trimtab.app;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.trimtab.api.cluster.ClusterException;
-import dev.trimtab.api.cluster.NodeClient;
-import dev.trimtab.api.cluster.NodeCommand;
-import dev.trimtab.api.cluster.status.ClusterStatus;
-import dev.trimtab.api.cluster.status.StatusText;
 import dev.trimtab.app.start.NodeFiles;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.cluster.ClusterException;
+import dev.trimtab.cluster.NodeClient;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.cluster.status.StatusText;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;

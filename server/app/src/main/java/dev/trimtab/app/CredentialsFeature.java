@@ -1,14 +1,14 @@
 package dev.trimtab.app;
 
+import dev.trimtab.access.credentials.CredentialReport;
+import dev.trimtab.access.credentials.CredentialValidation;
+import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.controller.Periodic;
-import dev.trimtab.core.credentials.CredentialReport;
-import dev.trimtab.core.credentials.CredentialValidation;
-import dev.trimtab.core.credentials.ServerCredentials;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Periodic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.trimtab.app;
 
-import dev.trimtab.api.oidc.OpenIdConnect;
-import dev.trimtab.api.policy.PolicyAuthorizer;
+import dev.trimtab.access.oidc.OpenIdConnect;
+import dev.trimtab.access.policy.PolicyAuthorizer;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.start.StartException;
-import dev.trimtab.core.target.ChangeFeed;
+import dev.trimtab.core.feed.ChangeFeed;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.target.Targets;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

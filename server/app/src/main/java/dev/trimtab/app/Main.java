@@ -1,8 +1,8 @@
 package dev.trimtab.app;
 
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.start.StartException;
-import dev.trimtab.core.store.Breakdown;
+import dev.trimtab.core.log.Breakdown;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.southbound.adapter.Adapters;
 import dev.trimtab.store.version.Versions;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dev.trimtab.app;
 
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.schema.LoadedModel;

@@ -1,14 +1,14 @@
 package dev.trimtab.app;
 
-import dev.trimtab.api.audit.AuditLog;
-import dev.trimtab.api.cluster.NodeClient;
-import dev.trimtab.api.cluster.NodeCommand;
-import dev.trimtab.api.identity.FirstAccounts;
-import dev.trimtab.api.identity.LostPassword;
+import dev.trimtab.access.audit.AuditLog;
+import dev.trimtab.access.identity.FirstAccounts;
+import dev.trimtab.access.identity.LostPassword;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.audit.AuditEvent;
+import dev.trimtab.cluster.NodeClient;
+import dev.trimtab.cluster.NodeCommand;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.raft.RaftConfigStore;

@@ -1,8 +1,8 @@
 package dev.trimtab.app;
 
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.backup.BackupFile;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.log.backup.BackupFile;
+import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;

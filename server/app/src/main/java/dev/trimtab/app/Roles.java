@@ -1,12 +1,12 @@
 package dev.trimtab.app;
 
-import dev.trimtab.api.audit.AuditLog;
-import dev.trimtab.api.cluster.LocalNode;
-import dev.trimtab.api.cluster.NodeServices;
-import dev.trimtab.api.cluster.Routing;
+import dev.trimtab.access.audit.AuditLog;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.audit.AuditEvent;
-import dev.trimtab.core.start.CloseStack;
+import dev.trimtab.cluster.LocalNode;
+import dev.trimtab.cluster.NodeServices;
+import dev.trimtab.cluster.Routing;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.raft.MemberStore;
 import dev.trimtab.store.raft.RaftMember;

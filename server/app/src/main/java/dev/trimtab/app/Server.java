@@ -1,17 +1,17 @@
 package dev.trimtab.app;
 
-import dev.trimtab.api.cluster.status.ClusterStatus;
+import dev.trimtab.access.identity.FirstAccounts;
 import dev.trimtab.api.gnmi.GnmiServer;
-import dev.trimtab.api.identity.FirstAccounts;
-import dev.trimtab.api.instruments.Instruments;
-import dev.trimtab.api.instruments.TelemetrySettings;
 import dev.trimtab.api.memory.RequestMemory;
-import dev.trimtab.api.metrics.CertificateMetrics;
 import dev.trimtab.api.rest.RestServer;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.start.CloseStack;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.runtime.CloseStack;
+import dev.trimtab.core.runtime.StartException;
+import dev.trimtab.instruments.Instruments;
+import dev.trimtab.instruments.TelemetrySettings;
+import dev.trimtab.instruments.metrics.CertificateMetrics;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.raft.RaftConfigStore;
 import dev.trimtab.store.raft.RaftSettings;

@@ -1,10 +1,10 @@
 package dev.trimtab.app;
 
-import dev.trimtab.core.target.ChangeFeed;
-import dev.trimtab.core.target.ModelReport;
+import dev.trimtab.core.feed.ChangeFeed;
+import dev.trimtab.core.feed.ModelReport;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.engine.validation.ServedModel;

@@ -1,9 +1,9 @@
 package dev.trimtab.app;
 
-import dev.trimtab.api.identity.Format1Users;
+import dev.trimtab.access.identity.Format1Users;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.raft.Format1Migration;
 import java.io.IOException;
 import java.util.function.Consumer;

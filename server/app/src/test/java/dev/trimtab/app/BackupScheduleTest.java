@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.start.DataKeyFile;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.backup.BackupFile;
+import dev.trimtab.core.log.backup.BackupFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.Path;
 import dev.trimtab.proto.gnmi.gNMIGrpc;

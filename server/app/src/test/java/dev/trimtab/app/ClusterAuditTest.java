@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import dev.trimtab.api.cluster.NodeCommand;
+import dev.trimtab.cluster.NodeCommand;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -3,10 +3,10 @@ package dev.trimtab.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimtab.api.cluster.NodeClient;
-import dev.trimtab.api.cluster.NodeCommand;
-import dev.trimtab.api.cluster.status.NodeStatus;
 import dev.trimtab.app.start.NodeFiles;
+import dev.trimtab.cluster.NodeClient;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.cluster.status.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.api.cluster.ClusterException;
-import dev.trimtab.api.cluster.NodeClient;
-import dev.trimtab.api.cluster.NodeCommand;
-import dev.trimtab.api.cluster.status.Role;
+import dev.trimtab.cluster.ClusterException;
+import dev.trimtab.cluster.NodeClient;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.cluster.status.Role;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.TestPorts;
@@ -52,7 +52,7 @@ class ClusterDeadMachineTest {
 
     @Test
     void formerLeaderCatchesUpAndIsReachedWhenItLeadsAgain() throws Exception {
-        try (var log = new LogLines("dev.trimtab.api.cluster.ClusterLog");
+        try (var log = new LogLines("dev.trimtab.cluster.ClusterLog");
                 var cluster = new TestCluster(folder);
                 Relay relay = createWithRelayBeforeTheLast(cluster, 3)) {
             cluster.lead(3);
@@ -91,7 +91,7 @@ class ClusterDeadMachineTest {
 
     @Test
     void candidateReachesTheOnlyMemberThatCanElectIt() throws Exception {
-        try (var log = new LogLines("dev.trimtab.api.cluster.ClusterLog");
+        try (var log = new LogLines("dev.trimtab.cluster.ClusterLog");
                 var cluster = new TestCluster(folder);
                 Relay relay = createWithRelayBeforeTheLast(cluster, 3)) {
             cluster.lead(1);

@@ -3,7 +3,7 @@ package dev.trimtab.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.cluster.NodeCommand;
+import dev.trimtab.cluster.NodeCommand;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.Encoding;

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import dev.trimtab.api.cluster.ClusterException;
-import dev.trimtab.api.cluster.NodeCommand;
-import dev.trimtab.api.cluster.status.Role;
-import dev.trimtab.api.cluster.status.StatusText;
 import dev.trimtab.app.start.DataKeyFile;
 import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.cluster.ClusterException;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.cluster.status.Role;
+import dev.trimtab.cluster.status.StatusText;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.tls.TestCertificate;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.cluster.ClusterException;
-import dev.trimtab.api.cluster.NodeCommand;
-import dev.trimtab.api.cluster.status.Role;
-import dev.trimtab.api.cluster.status.StatusText;
+import dev.trimtab.cluster.ClusterException;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.cluster.status.Role;
+import dev.trimtab.cluster.status.StatusText;
 import dev.trimtab.store.tls.TestCertificate;
 import java.nio.file.Files;
 import java.nio.file.Path;

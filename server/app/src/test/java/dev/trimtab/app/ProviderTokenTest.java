@@ -2,7 +2,7 @@ package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.api.oidc.TestProvider;
+import dev.trimtab.access.oidc.TestProvider;
 import dev.trimtab.app.RunningServer.Answer;
 import io.grpc.Status.Code;
 import java.time.Instant;

@@ -1,14 +1,14 @@
 package dev.trimtab.plugins;
 
-import dev.trimtab.api.identity.Account;
+import dev.trimtab.access.identity.Account;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.catalog.ModelOperations;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetLockedException;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.PluginSettings;
+import dev.trimtab.core.target.catalog.ModelOperations;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;

@@ -1,9 +1,9 @@
 package dev.trimtab.plugins;
 
-import dev.trimtab.core.plugin.Plugin;
-import dev.trimtab.core.plugin.Plugins;
-import dev.trimtab.core.target.ModelReport;
-import dev.trimtab.core.target.ModelReport.PluginStatus;
+import dev.trimtab.core.feed.ModelReport;
+import dev.trimtab.core.feed.ModelReport.PluginStatus;
+import dev.trimtab.core.port.plugin.Plugin;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.PluginSettings;

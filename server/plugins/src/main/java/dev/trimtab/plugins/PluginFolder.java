@@ -1,8 +1,8 @@
 package dev.trimtab.plugins;
 
 import dev.trimtab.core.command.TargetLockedException;
-import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.target.ModelReport;
+import dev.trimtab.core.feed.ModelReport;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;

@@ -1,10 +1,10 @@
 package dev.trimtab.plugins;
 
-import dev.trimtab.core.action.ActionService;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.plugin.Plugin;
-import dev.trimtab.core.target.ModelReport;
-import dev.trimtab.core.target.ModelReport.PluginStatus;
+import dev.trimtab.core.feed.ModelReport;
+import dev.trimtab.core.feed.ModelReport.PluginStatus;
+import dev.trimtab.core.port.action.ActionService;
+import dev.trimtab.core.port.plugin.Plugin;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.ActionRefusedException;
 import dev.trimtab.model.ActionRequest;

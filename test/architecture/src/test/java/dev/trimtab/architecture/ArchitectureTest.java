@@ -16,12 +16,12 @@ import java.util.UUID;
 @AnalyzeClasses(packages = "dev.trimtab", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
     private static final String[] STORE_AND_TRANSACTION = {
-        "dev.trimtab.core.store",
+        "dev.trimtab.core.log",
         "dev.trimtab.core.command",
-        "dev.trimtab.core.catalog",
+        "dev.trimtab.core.target.catalog",
         "dev.trimtab.core.candidate",
         "dev.trimtab.core.commit",
-        "dev.trimtab.core.history",
+        "dev.trimtab.core.log.history",
         "dev.trimtab.core.transaction"
     };
 
@@ -129,11 +129,8 @@ class ArchitectureTest {
 
     /** How long something takes may decide how long a transaction waits, but nothing in the store. */
     @ArchTest
-    static final ArchRule STORE_MEASURES_NO_TIME = noClasses()
-            .that()
-            .resideInAPackage("dev.trimtab.core.store")
-            .should()
-            .callMethod(System.class, "nanoTime");
+    static final ArchRule STORE_MEASURES_NO_TIME =
+            noClasses().that().resideInAPackage("dev.trimtab.core.log").should().callMethod(System.class, "nanoTime");
 
     @ArchTest
     static final ArchRule STORE_AND_TRANSACTION_DRAW_NO_RANDOM_NUMBER = noClasses()

@@ -27,7 +27,14 @@ class FeaturesTest {
             "server/store",
             "server/api",
             "server/southbound",
-            "server/netconf",
+            "server/southbound/gnmi",
+            "server/southbound/netconf",
+            "server/southbound/adapters",
+            "server/queries",
+            "server/reviews",
+            "server/access",
+            "server/cluster",
+            "server/instruments",
             "server/plugins",
             "workflow",
             "api-gen");
@@ -54,7 +61,11 @@ class FeaturesTest {
                     "dev.trimtab.store..",
                     "dev.trimtab.api..",
                     "dev.trimtab.southbound..",
-                    "dev.trimtab.netconf..",
+                    "dev.trimtab.queries..",
+                    "dev.trimtab.reviews..",
+                    "dev.trimtab.access..",
+                    "dev.trimtab.cluster..",
+                    "dev.trimtab.instruments..",
                     "dev.trimtab.plugins..",
                     "dev.trimtab.workflow..")
             .should()

@@ -1,11 +1,11 @@
 package dev.trimtab.bench;
 
-import dev.trimtab.api.policy.PolicyAuthorizer;
+import dev.trimtab.access.policy.PolicyAuthorizer;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.target.ChangeFeed;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.ChangeFeed;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
 package dev.trimtab.bench;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.trimtab.api.policy.PolicyAuthorizer;
+import dev.trimtab.access.policy.PolicyAuthorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.TransactionSettings;
-import dev.trimtab.core.plugin.Plugins;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.target.ChangeFeed;
+import dev.trimtab.core.feed.ChangeFeed;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;

@@ -1,7 +1,5 @@
 package dev.trimtab.bench;
 
-import dev.trimtab.api.instruments.Instruments;
-import dev.trimtab.api.instruments.TelemetrySettings;
 import dev.trimtab.client.Change;
 import dev.trimtab.client.Outcome;
 import dev.trimtab.client.TlsFiles;
@@ -9,6 +7,8 @@ import dev.trimtab.client.Trimtab;
 import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.server.ServerProcess;
+import dev.trimtab.instruments.Instruments;
+import dev.trimtab.instruments.TelemetrySettings;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.context.Scope;
 import java.net.URI;

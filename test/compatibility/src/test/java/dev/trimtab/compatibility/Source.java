@@ -1,7 +1,7 @@
 package dev.trimtab.compatibility;
 
 import dev.trimtab.app.start.DataKeyFile;
-import dev.trimtab.core.backup.BackupFile;
+import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.fixtures.server.ClusterFiles;
 import java.io.IOException;
 import java.nio.file.Files;

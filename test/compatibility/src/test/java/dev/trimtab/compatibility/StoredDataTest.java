@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.ServerStart;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.testing.Jars;
 import dev.trimtab.testing.Scale;

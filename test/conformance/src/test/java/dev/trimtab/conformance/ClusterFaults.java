@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.api.cluster.ClusterException;
-import dev.trimtab.api.cluster.NodeCommand;
-import dev.trimtab.api.cluster.status.NodeStatus;
+import dev.trimtab.cluster.ClusterException;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.cluster.status.NodeStatus;
 import dev.trimtab.fixtures.server.LocalCluster;
 import java.io.IOException;
 import java.net.URI;

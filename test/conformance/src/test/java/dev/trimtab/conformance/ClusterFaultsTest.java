@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.cluster.ClusterException;
-import dev.trimtab.api.cluster.NodeCommand;
-import dev.trimtab.api.cluster.status.Role;
+import dev.trimtab.cluster.ClusterException;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.cluster.status.Role;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;

@@ -3,9 +3,9 @@ package dev.trimtab.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.cluster.NodeCommand;
 import dev.trimtab.app.start.DataKeyFile;
-import dev.trimtab.core.backup.BackupFile;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.fixtures.server.LocalCluster;
 import java.net.URI;
 import java.net.http.HttpClient;

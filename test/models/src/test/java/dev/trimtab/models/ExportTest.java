@@ -3,7 +3,7 @@ package dev.trimtab.models;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;

@@ -2,8 +2,8 @@ package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.trimtab.core.action.ActionService;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.port.action.ActionService;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;

@@ -1,11 +1,11 @@
 package dev.trimtab.workflow.runtime;
 
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.controller.LogConsumer;
-import dev.trimtab.core.controller.LogPosition;
-import dev.trimtab.core.history.History;
-import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.history.History;
+import dev.trimtab.core.runtime.controller.LogConsumer;
+import dev.trimtab.core.runtime.controller.LogPosition;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.State;

@@ -136,7 +136,7 @@ final class DryRun {
         return changed == null
                 ? parts.reads().read(principal, Action.READ, target)
                 : changed.flatMap(snapshot -> parts.reads().with(principal, snapshot))
-                        .orElseThrow(() -> dev.trimtab.core.target.Targets.notFound(target));
+                        .orElseThrow(() -> dev.trimtab.core.feed.Targets.notFound(target));
     }
 
     private Engine.Answer change(Effect.Change change) {

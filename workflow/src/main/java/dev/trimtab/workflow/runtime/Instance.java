@@ -1,6 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;

@@ -1,7 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;

@@ -1,7 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.erasure.SecretHolder;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.history.SecretHolder;
 import dev.trimtab.engine.failure.Failure;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

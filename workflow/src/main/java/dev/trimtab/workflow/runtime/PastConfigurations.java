@@ -1,14 +1,14 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.Numbering;
+import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.store.Numbering;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.past.PastService;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;

@@ -4,8 +4,8 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.model.TargetId;
 import java.util.Set;
 

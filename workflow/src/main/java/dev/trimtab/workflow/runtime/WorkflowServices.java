@@ -1,10 +1,10 @@
 package dev.trimtab.workflow.runtime;
 
 import dev.trimtab.connections.CredentialSource;
-import dev.trimtab.core.action.ActionService;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.port.action.ActionService;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.model.TargetId;
 import java.time.InstantSource;
@@ -28,7 +28,7 @@ public record WorkflowServices(
         CredentialSource logins,
         ActionService actions) {
 
-    dev.trimtab.core.store.Outcomes outcomes() {
-        return new dev.trimtab.core.store.Outcomes(store, targets::backends);
+    dev.trimtab.core.log.Outcomes outcomes() {
+        return new dev.trimtab.core.log.Outcomes(store, targets::backends);
     }
 }

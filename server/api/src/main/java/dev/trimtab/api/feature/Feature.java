@@ -1,12 +1,12 @@
 package dev.trimtab.api.feature;
 
-import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
-import dev.trimtab.core.action.Actions;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.port.action.Actions;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.workflow.runtime.Library;
 import java.util.List;
 

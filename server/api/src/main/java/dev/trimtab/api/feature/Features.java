@@ -1,7 +1,7 @@
 package dev.trimtab.api.feature;
 
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.core.start.CloseStack;
+import dev.trimtab.core.runtime.CloseStack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -2,8 +2,8 @@ package dev.trimtab.api.gnmi;
 
 import com.google.protobuf.ByteString;
 import dev.trimtab.codec.GnmiPaths;
-import dev.trimtab.core.history.History;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.log.history.History;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.admin.v1.Transaction;
 import dev.trimtab.proto.gnmi.TypedValue;
@@ -53,7 +53,8 @@ final class AdminMessages {
 
     private static Edit edit(TargetId target, dev.trimtab.engine.tree.Edit edit) {
         var message = Edit.newBuilder().setTarget(target.value()).setPath(GnmiPaths.encode(edit.path()));
-        @Nullable String before = switch (edit) {
+        @Nullable
+        String before = switch (edit) {
             case dev.trimtab.engine.tree.Edit.Put put -> put.before();
             case dev.trimtab.engine.tree.Edit.Delete delete -> delete.before();
         };

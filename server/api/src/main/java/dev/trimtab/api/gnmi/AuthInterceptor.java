@@ -1,6 +1,6 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.api.identity.Credentials;
+import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import io.grpc.Contexts;

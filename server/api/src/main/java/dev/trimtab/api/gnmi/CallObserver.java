@@ -2,7 +2,7 @@ package dev.trimtab.api.gnmi;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.instruments.Instruments;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;

@@ -1,8 +1,8 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.Change;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;

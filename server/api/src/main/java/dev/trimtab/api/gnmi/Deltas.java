@@ -1,6 +1,6 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.target.Change;
+import dev.trimtab.core.feed.Change;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 

@@ -1,11 +1,11 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.core.controller.Periodic;
-import dev.trimtab.core.controller.Supervised;
-import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.cluster.Routing;
+import dev.trimtab.core.runtime.controller.Periodic;
+import dev.trimtab.core.runtime.controller.Supervised;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.grpc.GrpcServers;
 import dev.trimtab.proto.admin.v1.AdminGrpc;
@@ -83,7 +83,7 @@ public final class GnmiFront implements AutoCloseable {
                 services(this::takeForwarded));
     }
 
-    /** Opens the ports; throws {@link dev.trimtab.core.start.StartException} when it cannot. */
+    /** Opens the ports; throws {@link dev.trimtab.core.runtime.StartException} when it cannot. */
     public static GnmiFront start(
             GnmiSettings settings, ClusterSettings cluster, ClusterTls tls, Routing routing, RequestMemory memory)
             throws IOException {

@@ -1,13 +1,13 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.api.identity.Credentials;
+import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.controller.Periodic;
-import dev.trimtab.core.controller.Supervised;
-import dev.trimtab.core.controller.Supervisor;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
+import dev.trimtab.core.runtime.controller.Periodic;
+import dev.trimtab.core.runtime.controller.Supervised;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.grpc.GrpcServers;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;

@@ -1,7 +1,6 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.memory.Shares;
-import dev.trimtab.core.southbound.BackendService;
+import dev.trimtab.core.runtime.Shares;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.GetRequest;
@@ -11,6 +10,7 @@ import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.southbound.BackendService;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;

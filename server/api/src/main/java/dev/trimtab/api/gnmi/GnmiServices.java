@@ -1,15 +1,15 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.core.controller.Supervisor;
-import dev.trimtab.core.ownership.Ownership;
-import dev.trimtab.core.past.PastService;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.southbound.Backends;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.instruments.Instruments;
+import dev.trimtab.queries.past.PastService;
+import dev.trimtab.southbound.Backends;
 
 /** The services that the gNMI edge asks. */
 record GnmiServices(

@@ -1,7 +1,7 @@
 package dev.trimtab.api.gnmi;
 
 import dev.trimtab.api.memory.RequestMemory;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.grpc.GrpcServers;
 import io.grpc.BindableService;
 import io.grpc.Server;

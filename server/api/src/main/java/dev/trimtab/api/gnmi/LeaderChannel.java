@@ -1,6 +1,6 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.api.cluster.Routing;
+import dev.trimtab.cluster.Routing;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
 import io.grpc.Channel;

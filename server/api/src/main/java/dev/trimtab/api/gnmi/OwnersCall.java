@@ -1,10 +1,10 @@
 package dev.trimtab.api.gnmi;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.access.ownership.OwnersView;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.codec.GnmiValues;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.ownership.OwnersView;
-import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.model.Value;
 import dev.trimtab.proto.gnmi.GetRequest;

@@ -1,11 +1,11 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.past.Replay;
+import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.Change;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Revision;
+import dev.trimtab.queries.past.Replay;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;

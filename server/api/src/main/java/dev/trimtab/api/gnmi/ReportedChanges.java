@@ -1,8 +1,8 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.target.Change;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.trimtab.api.gnmi;
 
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;

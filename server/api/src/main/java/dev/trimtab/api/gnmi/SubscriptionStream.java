@@ -1,11 +1,11 @@
 package dev.trimtab.api.gnmi;
 
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.memory.Shares;
+import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.Change;
-import dev.trimtab.core.target.ChangeFeed;
+import dev.trimtab.core.runtime.Shares;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,9 +1,9 @@
 package dev.trimtab.api.gnmi;
 
 import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.Change;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;

@@ -2,10 +2,10 @@ package dev.trimtab.api.gnmi;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.memory.Shares;
+import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.Change;
+import dev.trimtab.core.runtime.Shares;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.trimtab.api.memory;
 
-import dev.trimtab.core.memory.Shares;
+import dev.trimtab.core.runtime.Shares;
 import java.time.Duration;
 import java.util.function.LongPredicate;
 

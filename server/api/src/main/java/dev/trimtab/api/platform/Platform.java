@@ -1,34 +1,33 @@
 package dev.trimtab.api.platform;
 
-import dev.trimtab.api.audit.AuditLog;
-import dev.trimtab.api.cluster.status.ClusterStatus;
-import dev.trimtab.api.identity.Identities;
-import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.access.audit.AuditLog;
+import dev.trimtab.access.identity.Identities;
+import dev.trimtab.access.oidc.SignIns;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.memory.RequestMemory;
-import dev.trimtab.api.oidc.SignIns;
+import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.CredentialSource;
-import dev.trimtab.core.action.ActionService;
-import dev.trimtab.core.action.PluginActions;
-import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.backup.Backups;
-import dev.trimtab.core.changerequest.ChangeRequests;
-import dev.trimtab.core.changeset.ChangeSets;
-import dev.trimtab.core.controller.Supervisor;
-import dev.trimtab.core.erasure.Erasures;
-import dev.trimtab.core.event.Events;
-import dev.trimtab.core.history.History;
-import dev.trimtab.core.ownership.Ownership;
-import dev.trimtab.core.past.PastService;
-import dev.trimtab.core.pick.PickService;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.history.History;
+import dev.trimtab.core.port.action.ActionService;
+import dev.trimtab.core.port.action.PluginActions;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.resume.UnfinishedWork;
-import dev.trimtab.core.southbound.BackendService;
-import dev.trimtab.core.southbound.Backends;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.instruments.Instruments;
+import dev.trimtab.queries.event.Events;
+import dev.trimtab.queries.past.PastService;
+import dev.trimtab.queries.pick.PickService;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
+import dev.trimtab.reviews.changeset.ChangeSets;
+import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.Backends;
+import dev.trimtab.store.backup.Backups;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
@@ -49,7 +48,7 @@ public final class Platform {
     private final PickService picks;
     private final ChangeSets changeSets;
     private final ChangeRequests changeRequests;
-    private final Erasures erasures;
+
     private final Workflows workflows;
     private final List<AlarmSource> alarmSources = new CopyOnWriteArrayList<>();
 
@@ -92,7 +91,6 @@ public final class Platform {
                         actions),
                 base.models(),
                 base.authorizer());
-        erasures = new Erasures(store, services, changeRequests, ownership, workflows.secretHolder());
     }
 
     /** For the one feature that has such work. */
@@ -134,10 +132,6 @@ public final class Platform {
 
     public ChangeRequests changeRequests() {
         return changeRequests;
-    }
-
-    public Erasures erasures() {
-        return erasures;
     }
 
     public Workflows workflows() {

@@ -3,7 +3,7 @@ package dev.trimtab.api.rest;
 import dev.trimtab.api.rest.http.ClientPresence;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.backup.Backups;
+import dev.trimtab.store.backup.Backups;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.io.IOException;

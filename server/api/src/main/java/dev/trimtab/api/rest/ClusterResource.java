@@ -1,9 +1,9 @@
 package dev.trimtab.api.rest;
 
-import dev.trimtab.api.cluster.NodeClient;
-import dev.trimtab.api.cluster.status.ClusterStatus;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.cluster.NodeClient;
+import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;

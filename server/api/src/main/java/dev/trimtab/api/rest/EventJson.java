@@ -7,9 +7,9 @@ import dev.trimtab.api.rest.target.TargetResource;
 import dev.trimtab.api.rest.transaction.ChangeSetJson;
 import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.api.rest.workflow.WorkflowJson;
-import dev.trimtab.core.event.Event;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.queries.event.Event;
 import dev.trimtab.workflow.runtime.InstanceNews;
 import java.util.OptionalLong;
 

@@ -1,7 +1,7 @@
 package dev.trimtab.api.rest;
 
-import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.api.rest.http.JettyProblems;
+import dev.trimtab.cluster.Routing;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;
 import java.io.IOException;

@@ -22,7 +22,7 @@ import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.TransactionJson;
-import dev.trimtab.core.list.ListService;
+import dev.trimtab.queries.list.ListService;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import java.util.Map;

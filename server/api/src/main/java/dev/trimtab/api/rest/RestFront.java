@@ -1,13 +1,13 @@
 package dev.trimtab.api.rest;
 
-import dev.trimtab.api.cluster.Routing;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.HttpsCertificate;
 import dev.trimtab.api.rest.http.JettyProblems;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.RestSettings;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.cluster.Routing;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import dev.trimtab.store.node.NodeAddress;

@@ -13,7 +13,7 @@ import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.identity.ProviderResource;
 import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.compression.Gzip;
@@ -58,7 +58,7 @@ public final class RestServer implements AutoCloseable {
     /**
      * Starts a server, which serves on return.
      *
-     * @throws dev.trimtab.core.start.StartException in one sentence, when it cannot
+     * @throws dev.trimtab.core.runtime.StartException in one sentence, when it cannot
      */
     public static RestServer start(RestSettings settings, Platform services, List<? extends RestExtension> extensions) {
         var server = new RestServer(settings, services, extensions, true);

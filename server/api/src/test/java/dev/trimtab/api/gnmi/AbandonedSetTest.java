@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.ListenableFuture;
-import dev.trimtab.core.store.TransactionLog;
+import dev.trimtab.core.log.TransactionLog;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;

@@ -4,7 +4,7 @@ import static dev.trimtab.api.gnmi.GnmiClient.getRequest;
 import static dev.trimtab.api.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.api.identity.Credentials;
+import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import io.grpc.Metadata;

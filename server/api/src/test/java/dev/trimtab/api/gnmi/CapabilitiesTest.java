@@ -4,7 +4,7 @@ import static dev.trimtab.api.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.api.identity.Credentials;
+import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.Encoding;

@@ -6,7 +6,7 @@ import static dev.trimtab.api.gnmi.GnmiClient.setRequest;
 import static dev.trimtab.api.gnmi.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.memory.Shares;
+import dev.trimtab.core.runtime.Shares;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.SetResponse;

@@ -1,7 +1,7 @@
 package dev.trimtab.api.gnmi;
 
 import com.google.protobuf.ByteString;
-import dev.trimtab.api.identity.Credentials;
+import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;

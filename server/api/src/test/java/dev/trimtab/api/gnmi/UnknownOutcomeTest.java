@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
-import dev.trimtab.api.cluster.Routing;
+import dev.trimtab.cluster.Routing;
 import dev.trimtab.engine.failure.Failure;
 import io.grpc.protobuf.StatusProto;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.log.ConfigStore;
 import java.text.ParseException;
 import java.time.Instant;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package dev.trimtab.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.store.TransactionLog;
+import dev.trimtab.core.log.TransactionLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -3,14 +3,14 @@ package dev.trimtab.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.api.rest.RestFixture.Answer;
-import dev.trimtab.core.southbound.drift.DeviceConfiguration;
-import dev.trimtab.core.southbound.drift.Drift;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.drift.DeviceConfiguration;
+import dev.trimtab.southbound.drift.Drift;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.BufferedReader;

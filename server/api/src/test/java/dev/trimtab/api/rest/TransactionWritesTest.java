@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.RestFixture.Answer;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;

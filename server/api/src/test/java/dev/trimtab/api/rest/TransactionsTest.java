@@ -3,7 +3,7 @@ package dev.trimtab.api.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.api.rest.RestFixture.Answer;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;

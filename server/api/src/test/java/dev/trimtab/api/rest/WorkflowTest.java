@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.identity.Account;
-import dev.trimtab.api.identity.TestAccounts;
+import dev.trimtab.access.identity.Account;
+import dev.trimtab.access.identity.TestAccounts;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import java.nio.file.Path;
 import java.util.List;

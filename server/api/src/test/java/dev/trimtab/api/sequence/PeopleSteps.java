@@ -1,14 +1,14 @@
 package dev.trimtab.api.sequence;
 
+import dev.trimtab.access.ownership.Overrides;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
-import dev.trimtab.core.controller.ControllerStatus;
-import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.ownership.Overrides;
-import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.runtime.controller.ControllerStatus;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.ConfirmedCommits;
 import dev.trimtab.core.transaction.PendingCommit;

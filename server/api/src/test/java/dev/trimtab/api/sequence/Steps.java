@@ -1,6 +1,6 @@
 package dev.trimtab.api.sequence;
 
-import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.log.history.Transaction;
 import java.util.List;
 
 /** The steps and invariants of one part of the product. A module registers its class as a service. Each world gets a new instance. */

@@ -2,7 +2,7 @@ package dev.trimtab.api.sequence;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.identity.Account;
+import dev.trimtab.access.identity.Account;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.model.Path;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.trimtab.core.action.ActionCall;
-import dev.trimtab.core.action.ActionHandler;
+import dev.trimtab.core.port.action.ActionCall;
+import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.State;

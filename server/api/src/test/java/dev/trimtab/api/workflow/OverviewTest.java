@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Dialect;
 import dev.trimtab.workflow.State;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.trimtab.core.controller.Health;
-import dev.trimtab.core.controller.Supervisor;
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.runtime.controller.Health;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;

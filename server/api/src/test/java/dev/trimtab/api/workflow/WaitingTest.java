@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Skipped;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.Skipped;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.Effect;

@@ -1,6 +1,6 @@
 package dev.trimtab.app.start;
 
-import dev.trimtab.api.cluster.inventory.Certificates;
+import dev.trimtab.cluster.inventory.Certificates;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.Tls;
 import java.nio.file.Path;

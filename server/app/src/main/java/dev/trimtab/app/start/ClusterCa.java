@@ -2,7 +2,7 @@ package dev.trimtab.app.start;
 
 import com.google.common.net.InetAddresses;
 import dev.trimtab.connections.CertifiedKey;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.NodeAddress;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,7 +1,7 @@
 package dev.trimtab.app.start;
 
 import dev.trimtab.connections.CredentialFile;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterSettings.Certificates;
 import dev.trimtab.store.node.ClusterSettings.Client;

@@ -1,7 +1,7 @@
 package dev.trimtab.app.start;
 
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.NodeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.trimtab.app.start;
 
 import dev.trimtab.connections.CertifiedKey;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.node.NodeFile;

@@ -2,31 +2,31 @@ package dev.trimtab.app.start;
 
 import static dev.trimtab.connections.Tls.trusting;
 
-import dev.trimtab.api.audit.AuditSettings;
+import dev.trimtab.access.audit.AuditSettings;
+import dev.trimtab.access.identity.ClientCertificates;
+import dev.trimtab.access.oidc.OidcSettings;
+import dev.trimtab.access.policy.OpaSettings;
 import dev.trimtab.api.gnmi.GnmiSettings;
-import dev.trimtab.api.identity.ClientCertificates;
-import dev.trimtab.api.instruments.TelemetrySettings;
-import dev.trimtab.api.oidc.OidcSettings;
-import dev.trimtab.api.policy.OpaSettings;
 import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.TlsSettings;
-import dev.trimtab.api.trace.OtlpSettings;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.core.backup.BackupSchedule;
-import dev.trimtab.core.catalog.ModelBounds;
-import dev.trimtab.core.southbound.Southbound;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
+import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.instruments.TelemetrySettings;
+import dev.trimtab.instruments.trace.OtlpSettings;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.pluginhost.HookClient;
 import dev.trimtab.pluginhost.PluginClient;
 import dev.trimtab.plugins.PluginBounds;
 import dev.trimtab.plugins.PluginConfig;
 import dev.trimtab.plugins.PluginTls;
+import dev.trimtab.southbound.Southbound;
 import dev.trimtab.southbound.adapter.AdapterConfig;
+import dev.trimtab.store.backup.BackupSchedule;
 import dev.trimtab.store.node.ClusterSettings;
 import java.net.URI;
 import java.nio.file.Files;
@@ -579,7 +579,8 @@ public record ServerConfig(
                     Path.of(text("plugins", "plugins")), hosts, new PluginBounds(PluginClient.DEFAULT, hooks));
         }
 
-        @Nullable String optional(String key) {
+        @Nullable
+        String optional(String key) {
             known.add(key);
             return values.get(key);
         }

@@ -1,6 +1,6 @@
 package dev.trimtab.app.start;
 
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.document.Encodings;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.identity.Account;
+import dev.trimtab.access.identity.Account;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package dev.trimtab.app.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.connections.Credentials;
-import dev.trimtab.core.credentials.ServerCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.trimtab.app.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.trimtab.api.cluster.inventory.Certificates;
-import dev.trimtab.api.cluster.status.CertificateEnd;
+import dev.trimtab.cluster.inventory.Certificates;
+import dev.trimtab.cluster.status.CertificateEnd;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.store.node.ClusterSettings;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.trimtab.api.rest.http.Proxies;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

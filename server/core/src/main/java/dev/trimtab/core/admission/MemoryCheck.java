@@ -1,8 +1,8 @@
 package dev.trimtab.core.admission;
 
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.Check;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;

@@ -2,8 +2,8 @@ package dev.trimtab.core.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Suppliers;
-import dev.trimtab.core.catalog.RolePermission;
-import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.target.catalog.RolePermission;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;

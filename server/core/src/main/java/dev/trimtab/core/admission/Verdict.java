@@ -3,7 +3,7 @@ package dev.trimtab.core.admission;
 import dev.trimtab.core.command.Diversion;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;

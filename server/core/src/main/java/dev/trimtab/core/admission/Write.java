@@ -2,11 +2,11 @@ package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSettings;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;

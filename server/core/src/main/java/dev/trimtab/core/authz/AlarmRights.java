@@ -1,8 +1,8 @@
 package dev.trimtab.core.authz;
 
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Resource;
 import dev.trimtab.core.authz.PolicyDecision.Access;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;

@@ -1,11 +1,11 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;

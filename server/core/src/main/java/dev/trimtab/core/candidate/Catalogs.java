@@ -1,11 +1,11 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.catalog.ModelBounds;
-import dev.trimtab.core.catalog.ModelCatalog;
-import dev.trimtab.core.catalog.TargetCatalog;
-import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.core.target.catalog.ModelCatalog;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.model.Violation;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.catalog.TargetOperations;
-import dev.trimtab.core.store.Base;
+import dev.trimtab.core.log.Base;
+import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;

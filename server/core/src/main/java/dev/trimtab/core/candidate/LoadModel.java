@@ -1,6 +1,6 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.catalog.ModelCatalog;
+import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;

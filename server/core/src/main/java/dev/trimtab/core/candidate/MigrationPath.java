@@ -2,7 +2,7 @@ package dev.trimtab.core.candidate;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Migration;
 import dev.trimtab.model.ModelId;

@@ -1,9 +1,9 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.catalog.ModelBounds;
-import dev.trimtab.core.catalog.ModelCatalog;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.yang.LoadChecks;

@@ -2,7 +2,7 @@ package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;

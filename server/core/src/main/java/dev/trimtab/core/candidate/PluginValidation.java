@@ -2,7 +2,7 @@ package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.plugin.Plugin;
+import dev.trimtab.core.port.plugin.Plugin;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;

@@ -1,9 +1,9 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.claim.LazyClaims;
-import dev.trimtab.core.store.Base;
-import dev.trimtab.core.store.Jumps;
-import dev.trimtab.core.store.Numbering;
+import dev.trimtab.core.log.Base;
+import dev.trimtab.core.log.Jumps;
+import dev.trimtab.core.log.Numbering;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.engine.validation.ConstraintIndexes;

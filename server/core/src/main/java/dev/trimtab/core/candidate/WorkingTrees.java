@@ -1,8 +1,8 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.store.Base;
-import dev.trimtab.core.store.Jumps;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.Base;
+import dev.trimtab.core.log.Jumps;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.TargetId;

@@ -2,7 +2,7 @@ package dev.trimtab.core.command;
 
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.trimtab.core.command;
 
-import dev.trimtab.core.store.Base;
+import dev.trimtab.core.log.Base;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.TargetId;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.trimtab.core.commit;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.store.Breakdown;
+import dev.trimtab.core.log.Breakdown;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;

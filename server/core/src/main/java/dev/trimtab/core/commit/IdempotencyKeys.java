@@ -2,9 +2,9 @@ package dev.trimtab.core.commit;
 
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.PendingCommand;
-import dev.trimtab.core.checkpoint.UsedKey;
 import dev.trimtab.core.command.IdempotencyKey;
-import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.log.checkpoint.UsedKey;
+import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.failure.Failure;
 import java.util.LinkedHashMap;
 import java.util.List;

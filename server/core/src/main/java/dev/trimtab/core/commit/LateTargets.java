@@ -2,12 +2,12 @@ package dev.trimtab.core.commit;
 
 import dev.trimtab.core.candidate.WorkingTree;
 import dev.trimtab.core.candidate.WorkingTrees;
-import dev.trimtab.core.checkpoint.SavedTarget;
-import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.store.Base;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.Base;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.checkpoint.SavedTarget;
+import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;

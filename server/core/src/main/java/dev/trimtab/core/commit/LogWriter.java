@@ -2,8 +2,8 @@ package dev.trimtab.core.commit;
 
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.WorkingTrees;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.TransactionLog;
+import dev.trimtab.core.log.CommitOutcome;
+import dev.trimtab.core.log.TransactionLog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.util.ArrayList;

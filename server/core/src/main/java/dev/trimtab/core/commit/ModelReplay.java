@@ -2,9 +2,9 @@ package dev.trimtab.core.commit;
 
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.LoadModel;
-import dev.trimtab.core.catalog.ModelCatalog;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;

@@ -3,12 +3,12 @@ package dev.trimtab.core.commit;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.WorkingTree;
 import dev.trimtab.core.candidate.WorkingTrees;
-import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.Transaction;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
@@ -80,7 +80,8 @@ final class Publisher {
     }
 
     /** The tree of the target {@code system} as it is committed; null while it is empty. */
-    @Nullable NormalizedNode systemRoot() {
+    @Nullable
+    NormalizedNode systemRoot() {
         return trees.require(TargetId.SYSTEM)
                 .snapshot(0, Instant.EPOCH)
                 .read(YangInstanceIdentifier.of())

@@ -2,9 +2,9 @@ package dev.trimtab.core.commit;
 
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.WorkingTrees;
-import dev.trimtab.core.catalog.TargetCatalog;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.model.TargetId;
 import java.util.Collections;
 import java.util.HashSet;

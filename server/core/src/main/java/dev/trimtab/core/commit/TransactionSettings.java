@@ -1,6 +1,6 @@
 package dev.trimtab.core.commit;
 
-import dev.trimtab.core.catalog.ModelBounds;
+import dev.trimtab.core.target.catalog.ModelBounds;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package dev.trimtab.core.read;
 
-import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.engine.schema.Content;
 import java.util.HashMap;
 import java.util.List;

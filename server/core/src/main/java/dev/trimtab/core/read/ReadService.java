@@ -1,18 +1,18 @@
 package dev.trimtab.core.read;
 
-import dev.trimtab.core.audit.Audit;
-import dev.trimtab.core.audit.AuditEvent;
-import dev.trimtab.core.audit.AuditEvent.Outcome;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.target.Change;
-import dev.trimtab.core.target.ChangeFeed;
+import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.feed.ChangeFeed;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.audit.Audit;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.port.audit.AuditEvent.Outcome;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;

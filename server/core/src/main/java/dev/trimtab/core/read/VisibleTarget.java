@@ -1,6 +1,6 @@
 package dev.trimtab.core.read;
 
-import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Fingerprint;
 import dev.trimtab.engine.json.JsonWriter;

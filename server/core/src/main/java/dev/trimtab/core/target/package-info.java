@@ -1,7 +1,4 @@
-/**
- * Which targets there are, the model each one serves, and its present trees: what the transaction service publishes and everybody
- * else reads without a lock.
- */
+/** What a target is: its model, its settings, and a snapshot of its configuration. */
 @NullMarked
 package dev.trimtab.core.target;
 

@@ -1,13 +1,13 @@
 package dev.trimtab.core.transaction;
 
 import com.google.common.collect.Lists;
-import dev.trimtab.core.audit.Audit;
-import dev.trimtab.core.audit.AuditEvent;
-import dev.trimtab.core.audit.AuditEvent.Outcome;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.port.audit.Audit;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.port.audit.AuditEvent.Outcome;
 import dev.trimtab.engine.failure.Failure;
 import java.util.List;
 

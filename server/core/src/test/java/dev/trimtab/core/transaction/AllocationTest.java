@@ -13,7 +13,7 @@ import dev.trimtab.core.command.Allocated;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.schema.Content;

@@ -1,6 +1,6 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.log.ConfigStore;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -1,13 +1,13 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.Eraser;
-import dev.trimtab.core.store.StoredRecord;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.CommitOutcome;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.Eraser;
+import dev.trimtab.core.log.StoredRecord;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;

@@ -8,7 +8,7 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;

@@ -9,7 +9,7 @@ import dev.trimtab.core.candidate.Step;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.history.History;
+import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;

@@ -10,7 +10,7 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.plugin.Plugin;
+import dev.trimtab.core.port.plugin.Plugin;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.ChangedNode;

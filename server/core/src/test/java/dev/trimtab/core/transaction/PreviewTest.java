@@ -9,7 +9,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
-import dev.trimtab.core.plugin.Plugins;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.tree.Edit;

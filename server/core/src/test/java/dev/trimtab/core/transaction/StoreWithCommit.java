@@ -1,19 +1,19 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.CommitOutcome;
+import dev.trimtab.core.log.ConfigStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.Function;
 
 /** A store with another way to commit. */
-final class StoreWithCommit {
+public final class StoreWithCommit {
     private StoreWithCommit() {}
 
     @SuppressWarnings("unchecked") // the one parameter of commit
-    static ConfigStore of(ConfigStore store, Function<List<Append>, List<CommitOutcome>> commit) {
+    public static ConfigStore of(ConfigStore store, Function<List<Append>, List<CommitOutcome>> commit) {
         return (ConfigStore) Proxy.newProxyInstance(
                 ConfigStore.class.getClassLoader(), new Class<?>[] {ConfigStore.class}, (_, method, arguments) -> {
                     if (method.getName().equals("commit")) {

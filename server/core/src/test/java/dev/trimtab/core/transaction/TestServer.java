@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.TransactionSettings;
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.plugin.Plugins;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.target.ChangeFeed;
+import dev.trimtab.core.feed.ChangeFeed;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.checkpoint.CheckpointFolder;
+import dev.trimtab.core.log.encryption.TestKey;
+import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
@@ -136,7 +136,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     /** Another service on the same log, which has only log and checkpoint to know the configuration from: both must say the same. */
-    void restart() {
+    public void restart() {
         restart(models, TransactionSettings.DEFAULT);
     }
 

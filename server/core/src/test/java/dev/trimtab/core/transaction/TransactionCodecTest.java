@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.history.TransactionCodec;
-import dev.trimtab.core.store.Base;
-import dev.trimtab.core.store.CommittedTransaction;
+import dev.trimtab.core.log.Base;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.log.history.TransactionCodec;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.schema.Instance;

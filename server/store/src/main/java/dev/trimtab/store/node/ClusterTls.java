@@ -3,7 +3,7 @@ package dev.trimtab.store.node;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.tls.TlsFiles;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.start.StartException;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.CommitOutcome;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.CommitOutcome;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -23,7 +23,7 @@ final class BatchProposer {
         this.transactionBytesMax = bounds.transactionBytesMax();
     }
 
-    /** As {@link dev.trimtab.core.store.ConfigStore#commit} says. */
+    /** As {@link dev.trimtab.core.log.ConfigStore#commit} says. */
     List<CommitOutcome> commit(List<Append> batch) {
         if (batch.isEmpty()) {
             throw new IllegalArgumentException("a batch is not empty");

@@ -1,8 +1,8 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.backup.BackupFile;
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.log.backup.BackupFile;
+import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.version.Versions;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.engine.failure.Failure;
 import java.io.IOException;
 import java.nio.file.Files;

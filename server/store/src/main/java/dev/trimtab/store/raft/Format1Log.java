@@ -1,8 +1,8 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.start.StartException;
-import dev.trimtab.core.store.LoggedTransaction;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.LoggedTransaction;
+import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.runtime.StartException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

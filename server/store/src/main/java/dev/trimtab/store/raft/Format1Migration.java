@@ -2,10 +2,10 @@ package dev.trimtab.store.raft;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.start.StartException;
-import dev.trimtab.core.store.ConfigStore;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -1,10 +1,10 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.Base;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.StoreFormat;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.Base;
+import dev.trimtab.core.log.CommitOutcome;
+import dev.trimtab.core.log.StoreFormat;
+import dev.trimtab.core.log.StoreState;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import io.atomix.primitive.PrimitiveType;

@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

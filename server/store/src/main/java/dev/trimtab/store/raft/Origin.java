@@ -1,8 +1,8 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.store.LoggedTransaction;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.LoggedTransaction;
+import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.log.encryption.DataKey;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.StoreState;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import io.atomix.cluster.AtomixCluster;
 import io.atomix.cluster.MemberId;
 import io.atomix.primitive.partition.PartitionId;

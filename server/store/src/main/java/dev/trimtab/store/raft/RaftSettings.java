@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.log.encryption.DataKey;
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -1,11 +1,11 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.history.SecretEraser;
-import dev.trimtab.core.start.StartException;
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.CommitOutcome;
+import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.log.history.SecretEraser;
+import dev.trimtab.core.runtime.StartException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -18,7 +18,7 @@ interface ReplicatedLog extends AutoCloseable {
      */
     StoreAnswer propose(StoreOperation operation);
 
-    /** See {@link dev.trimtab.core.store.Leadership#confirmLeadership}. */
+    /** See {@link dev.trimtab.core.log.Leadership#confirmLeadership}. */
     void confirmLeadership();
 
     /** Log index of the newest complete snapshot, with which a restart begins; 0 if there is none. */

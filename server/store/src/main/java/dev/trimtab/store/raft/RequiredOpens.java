@@ -2,7 +2,7 @@ package dev.trimtab.store.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.StoreState;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

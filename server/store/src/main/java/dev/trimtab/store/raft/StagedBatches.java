@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.store.StoreFormat;
+import dev.trimtab.core.log.StoreFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
 import java.io.DataOutput;

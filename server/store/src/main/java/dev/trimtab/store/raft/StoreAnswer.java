@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.StoreFormat;
+import dev.trimtab.core.log.CommitOutcome;
+import dev.trimtab.core.log.StoreFormat;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.store.Erasure;
-import dev.trimtab.core.store.StoreFormat;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.Erasure;
+import dev.trimtab.core.log.StoreFormat;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.Revision;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.log.encryption.DataKey;
 import io.atomix.primitive.PrimitiveType;
 import io.atomix.primitive.service.BackupInput;
 import io.atomix.primitive.service.BackupOutput;

@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.StoreState;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

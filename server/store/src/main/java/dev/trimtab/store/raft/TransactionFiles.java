@@ -2,12 +2,12 @@ package dev.trimtab.store.raft;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.core.backup.BackupWriter;
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.LoggedTransaction;
-import dev.trimtab.core.store.Numbering;
-import dev.trimtab.core.store.TargetHistory;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.LoggedTransaction;
+import dev.trimtab.core.log.Numbering;
+import dev.trimtab.core.log.TargetHistory;
+import dev.trimtab.core.log.backup.BackupWriter;
+import dev.trimtab.core.log.encryption.DataKey;
 import dev.trimtab.model.TargetId;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -348,7 +348,7 @@ final class TransactionFiles implements AutoCloseable {
     }
 
     /**
-     * See {@link dev.trimtab.core.store.ConfigStore#read}.
+     * See {@link dev.trimtab.core.log.ConfigStore#read}.
      *
      * @param newest the last transaction there is
      */
@@ -408,7 +408,7 @@ final class TransactionFiles implements AutoCloseable {
     }
 
     /**
-     * See {@link dev.trimtab.core.store.ConfigStore#before}.
+     * See {@link dev.trimtab.core.log.ConfigStore#before}.
      *
      * @param newest transaction that changed {@code target}
      */
@@ -433,7 +433,8 @@ final class TransactionFiles implements AutoCloseable {
     private final class Backwards {
         private List<LoggedTransaction> block = List.of();
 
-        @Nullable LoggedTransaction get(long index) {
+        @Nullable
+        LoggedTransaction get(long index) {
             if (index < firstIndex()) {
                 return null;
             }

@@ -3,10 +3,10 @@ package dev.trimtab.store.raft;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.io.ByteStreams;
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.LoggedTransaction;
-import dev.trimtab.core.store.StoreFormat;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.LoggedTransaction;
+import dev.trimtab.core.log.StoreFormat;
+import dev.trimtab.core.log.encryption.DataKey;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

@@ -1,5 +1,5 @@
 /**
- * The replicated store: {@link dev.trimtab.core.store.ConfigStore} on Atomix's raft layer.
+ * The replicated store: {@link dev.trimtab.core.log.ConfigStore} on Atomix's raft layer.
  *
  * <p>{@link dev.trimtab.store.raft.RaftConfigStore} is the door. Behind it an append goes through {@code BatchProposer} and {@code Proposer} into the
  * log, {@code StoreService} applies the log to a {@code StoreState} inside {@code StoreView}, and reads are answered from

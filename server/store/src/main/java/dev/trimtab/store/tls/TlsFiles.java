@@ -2,7 +2,7 @@ package dev.trimtab.store.tls;
 
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialsException;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.runtime.StartException;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.history.SecretEraser;
-import dev.trimtab.core.store.ConfigStoreContract;
-import dev.trimtab.core.store.Erasure;
+import dev.trimtab.core.log.ConfigStoreContract;
+import dev.trimtab.core.log.Erasure;
+import dev.trimtab.core.log.encryption.TestKey;
+import dev.trimtab.core.log.history.SecretEraser;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.ModelId;

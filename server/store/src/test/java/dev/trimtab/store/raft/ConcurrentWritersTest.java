@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.log.encryption.TestKey;
 import dev.trimtab.core.transaction.ConcurrentWriters;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -6,24 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.backup.BackupFile;
-import dev.trimtab.core.backup.Backups;
-import dev.trimtab.core.checkpoint.CheckpointFolder;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.TransactionSettings;
-import dev.trimtab.core.controller.Supervised;
-import dev.trimtab.core.controller.Supervisor;
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.plugin.Plugins;
-import dev.trimtab.core.retention.Retention;
-import dev.trimtab.core.target.ChangeFeed;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.ChangeFeed;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.backup.BackupFile;
+import dev.trimtab.core.log.checkpoint.CheckpointFolder;
+import dev.trimtab.core.log.encryption.TestKey;
+import dev.trimtab.core.log.retention.Retention;
+import dev.trimtab.core.port.plugin.Plugins;
+import dev.trimtab.core.runtime.controller.Supervised;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.store.backup.Backups;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -116,7 +116,7 @@ class DeletedBeginningTest {
 
         Node(Path data) throws IOException {
             store = RaftConfigStore.open(
-                    TestSettings.singleNode(data, TestKey.KEY).withBounds(WriterProcess.SMALL_FILES));
+                    TestSettings.singleNode(data, TestKey.KEY).withBounds(TestSettings.SMALL_FILES));
             checkpoints = new CheckpointFolder(data.resolve("checkpoints"), TestKey.KEY, 20);
             service = new TransactionService(
                     store,

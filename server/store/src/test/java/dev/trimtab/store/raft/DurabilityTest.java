@@ -1,12 +1,12 @@
 package dev.trimtab.store.raft;
 
-import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.append;
+import static dev.trimtab.core.log.ConfigStoreContract.LEAF_1;
+import static dev.trimtab.core.log.ConfigStoreContract.append;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.store.Append;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.encryption.TestKey;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
 import java.time.Instant;

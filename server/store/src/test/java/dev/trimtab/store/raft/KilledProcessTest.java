@@ -1,10 +1,10 @@
 package dev.trimtab.store.raft;
 
-import static dev.trimtab.core.store.ConfigStoreContract.text;
+import static dev.trimtab.core.log.ConfigStoreContract.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.encryption.TestKey;
+import dev.trimtab.core.log.encryption.TestKey;
 import dev.trimtab.testing.Scale;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -55,7 +55,7 @@ class KilledProcessTest {
     /** Reads all transactions there are and gives the index of the first. */
     private long firstOfAllUpTo(long acknowledged) {
         try (var store = RaftConfigStore.open(
-                TestSettings.singleNode(folder, TestKey.KEY).withBounds(WriterProcess.SMALL_FILES))) {
+                TestSettings.singleNode(folder, TestKey.KEY).withBounds(TestSettings.SMALL_FILES))) {
             long first = store.firstIndex();
             var transactions = store.read(1, Integer.MAX_VALUE);
             assertThat(transactions).hasSizeGreaterThanOrEqualTo(Math.toIntExact(acknowledged + 1 - first));

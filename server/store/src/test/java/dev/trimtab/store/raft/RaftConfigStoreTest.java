@@ -1,7 +1,7 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.store.ConfigStoreContract;
+import dev.trimtab.core.log.ConfigStoreContract;
+import dev.trimtab.core.log.encryption.TestKey;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;

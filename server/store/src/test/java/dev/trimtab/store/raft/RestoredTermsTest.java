@@ -2,8 +2,8 @@ package dev.trimtab.store.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.log.encryption.DataKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

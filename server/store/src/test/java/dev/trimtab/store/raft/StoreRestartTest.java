@@ -1,19 +1,19 @@
 package dev.trimtab.store.raft;
 
-import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.LEAF_2;
-import static dev.trimtab.core.store.ConfigStoreContract.NOON;
-import static dev.trimtab.core.store.ConfigStoreContract.append;
+import static dev.trimtab.core.log.ConfigStoreContract.LEAF_1;
+import static dev.trimtab.core.log.ConfigStoreContract.LEAF_2;
+import static dev.trimtab.core.log.ConfigStoreContract.NOON;
+import static dev.trimtab.core.log.ConfigStoreContract.append;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.store.Append;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.store.CommitOutcome;
-import dev.trimtab.core.store.ConfigStoreContract;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.TargetResult;
+import dev.trimtab.core.log.Append;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.CommitOutcome;
+import dev.trimtab.core.log.ConfigStoreContract;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.log.encryption.TestKey;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;

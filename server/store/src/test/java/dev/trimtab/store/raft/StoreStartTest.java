@@ -1,14 +1,14 @@
 package dev.trimtab.store.raft;
 
-import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.append;
+import static dev.trimtab.core.log.ConfigStoreContract.LEAF_1;
+import static dev.trimtab.core.log.ConfigStoreContract.append;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.trimtab.core.encryption.DataKey;
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.start.StartException;
+import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.TestKey;
+import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -1,14 +1,16 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.encryption.DataKey;
+import dev.trimtab.core.log.encryption.DataKey;
 import dev.trimtab.testing.Timeouts;
 import java.nio.file.Path;
 
 /** The settings of a store, with timeouts that a busy machine does not reach. */
-final class TestSettings {
+public final class TestSettings {
+    public static final RaftSettings.Bounds SMALL_FILES = new RaftSettings.Bounds(4 * 1024, 16 * 1024, 64 * 1024, 8);
+
     private TestSettings() {}
 
-    static RaftSettings singleNode(Path folder, DataKey key) {
+    public static RaftSettings singleNode(Path folder, DataKey key) {
         return RaftSettings.singleNode(folder, key).withTimeouts(Timeouts.AWAIT, Timeouts.COMMIT);
     }
 }

@@ -1,18 +1,18 @@
 package dev.trimtab.store.raft;
 
-import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.LEAF_2;
-import static dev.trimtab.core.store.ConfigStoreContract.append;
-import static dev.trimtab.core.store.ConfigStoreContract.text;
+import static dev.trimtab.core.log.ConfigStoreContract.LEAF_1;
+import static dev.trimtab.core.log.ConfigStoreContract.LEAF_2;
+import static dev.trimtab.core.log.ConfigStoreContract.append;
+import static dev.trimtab.core.log.ConfigStoreContract.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.LoggedTransaction;
-import dev.trimtab.core.store.Numbering;
-import dev.trimtab.core.store.StoreState;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.LoggedTransaction;
+import dev.trimtab.core.log.Numbering;
+import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.log.encryption.TestKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

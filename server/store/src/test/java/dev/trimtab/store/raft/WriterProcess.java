@@ -1,10 +1,10 @@
 package dev.trimtab.store.raft;
 
-import static dev.trimtab.core.store.ConfigStoreContract.LEAF_1;
-import static dev.trimtab.core.store.ConfigStoreContract.append;
+import static dev.trimtab.core.log.ConfigStoreContract.LEAF_1;
+import static dev.trimtab.core.log.ConfigStoreContract.append;
 
-import dev.trimtab.core.encryption.TestKey;
-import dev.trimtab.core.store.CommitOutcome;
+import dev.trimtab.core.log.CommitOutcome;
+import dev.trimtab.core.log.encryption.TestKey;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.List;
  * <p>Arguments: the data folder, and after how many transactions it takes a snapshot and deletes what it can; 0 for never.
  */
 final class WriterProcess {
-    static final RaftSettings.Bounds SMALL_FILES = new RaftSettings.Bounds(4 * 1024, 16 * 1024, 64 * 1024, 8);
 
     private WriterProcess() {}
 
@@ -23,7 +22,7 @@ final class WriterProcess {
         var out = new PrintStream(System.out, true);
         long untilDeletion = Long.parseLong(arguments[1]);
         try (var store = RaftConfigStore.open(
-                TestSettings.singleNode(Path.of(arguments[0]), TestKey.KEY).withBounds(SMALL_FILES))) {
+                TestSettings.singleNode(Path.of(arguments[0]), TestKey.KEY).withBounds(TestSettings.SMALL_FILES))) {
             out.println("open " + store.lastIndex());
             while (true) {
                 if (--untilDeletion == 0) {

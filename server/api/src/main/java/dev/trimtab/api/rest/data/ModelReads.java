@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest.data;
 
+import dev.trimtab.access.ownership.Owner;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.EntityTag;
 import dev.trimtab.api.rest.http.Fingerprints;
@@ -15,9 +17,6 @@ import dev.trimtab.api.rest.node.ResourcePath;
 import dev.trimtab.apigen.Resource;
 import dev.trimtab.apigen.Verb;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.list.Fields;
-import dev.trimtab.core.ownership.Owner;
-import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -26,6 +25,7 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
+import dev.trimtab.queries.list.Fields;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

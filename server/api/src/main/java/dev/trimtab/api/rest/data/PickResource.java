@@ -8,11 +8,11 @@ import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.pick.PickList;
-import dev.trimtab.core.pick.PickService;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.pick.PickList;
+import dev.trimtab.queries.pick.PickService;
 import io.javalin.http.Context;
 
 /** Values that a leaf may get: {@code /api/v1/targets/{target}/pick-list?path=&prefix=&limit=}. */

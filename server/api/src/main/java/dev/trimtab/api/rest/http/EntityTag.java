@@ -1,7 +1,7 @@
 package dev.trimtab.api.rest.http;
 
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;

@@ -19,7 +19,7 @@ public final class HttpsCertificate implements AutoCloseable {
     private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("trimtab-https").factory());
 
-    /** @throws dev.trimtab.core.start.StartException when the files cannot be used */
+    /** @throws dev.trimtab.core.runtime.StartException when the files cannot be used */
     public HttpsCertificate(TlsSettings files) {
         this.files = new TlsFiles("REST", files.certificate(), files.key());
         jetty.setSslContext(Tls.DEFAULT.showing(this.files.read()).context());

@@ -1,10 +1,10 @@
 package dev.trimtab.api.rest.http;
 
-import dev.trimtab.core.audit.Audit;
-import dev.trimtab.core.audit.AuditEvent;
-import dev.trimtab.core.audit.AuditEvent.Action;
-import dev.trimtab.core.audit.AuditEvent.Outcome;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.port.audit.Audit;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.port.audit.AuditEvent.Action;
+import dev.trimtab.core.port.audit.AuditEvent.Outcome;
 import dev.trimtab.engine.failure.FailureException;
 import io.javalin.http.Context;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.http;
 
-import dev.trimtab.api.instruments.Instruments;
+import dev.trimtab.instruments.Instruments;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.context.Scope;

@@ -1,12 +1,12 @@
 package dev.trimtab.api.rest.identity;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.identity.AccessToken;
-import dev.trimtab.api.identity.Account;
-import dev.trimtab.api.identity.People;
+import dev.trimtab.access.identity.AccessToken;
+import dev.trimtab.access.identity.Account;
+import dev.trimtab.access.identity.People;
+import dev.trimtab.access.policy.Bindings;
+import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.api.policy.Bindings;
-import dev.trimtab.api.policy.RestoredBindings;
 import dev.trimtab.api.rest.http.Body;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
@@ -14,8 +14,8 @@ import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.changerequest.ChangeRequests;
-import dev.trimtab.core.changeset.ChangeSets;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
+import dev.trimtab.reviews.changeset.ChangeSets;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.trimtab.api.rest.identity;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.audit.AuditLog;
+import dev.trimtab.access.audit.AuditLog;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.core.audit.AuditEvent;
-import dev.trimtab.core.audit.AuditQuery;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.port.audit.AuditQuery;
 import io.javalin.http.Context;
 import java.time.Instant;
 import java.util.Arrays;

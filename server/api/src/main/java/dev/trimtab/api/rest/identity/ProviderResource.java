@@ -1,9 +1,9 @@
 package dev.trimtab.api.rest.identity;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.identity.Authenticator;
-import dev.trimtab.api.identity.Credentials;
-import dev.trimtab.api.oidc.SignIns;
+import dev.trimtab.access.identity.Authenticator;
+import dev.trimtab.access.identity.Credentials;
+import dev.trimtab.access.oidc.SignIns;
 import dev.trimtab.api.rest.http.Body;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;

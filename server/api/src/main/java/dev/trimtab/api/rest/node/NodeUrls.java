@@ -2,8 +2,8 @@ package dev.trimtab.api.rest.node;
 
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.Urls;
-import dev.trimtab.core.catalog.TargetOperations;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.ModelId;

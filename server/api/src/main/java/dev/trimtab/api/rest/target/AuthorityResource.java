@@ -1,14 +1,14 @@
 package dev.trimtab.api.rest.target;
 
+import dev.trimtab.access.ownership.Overrides;
+import dev.trimtab.access.ownership.OwnersView;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.rest.http.Body;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.ownership.Overrides;
-import dev.trimtab.core.ownership.OwnersView;
-import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.model.Path;
 import io.javalin.http.Context;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package dev.trimtab.api.rest.transaction;
 
-import dev.trimtab.api.identity.People;
+import dev.trimtab.access.identity.People;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.changerequest.ChangeRequest;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.trimtab.feature.alarms;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.core.action.ActionCall;
-import dev.trimtab.core.action.ActionHandler;
-import dev.trimtab.core.action.Actions;
-import dev.trimtab.core.alarm.AlarmId;
 import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.port.action.ActionCall;
+import dev.trimtab.core.port.action.ActionHandler;
+import dev.trimtab.core.port.action.Actions;
+import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.alarms.list.Alarm;

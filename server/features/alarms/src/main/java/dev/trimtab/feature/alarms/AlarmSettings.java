@@ -1,8 +1,8 @@
 package dev.trimtab.feature.alarms;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.feature.alarms.list.Shelf;
 import dev.trimtab.feature.alarms.route.Route;
 import dev.trimtab.feature.alarms.route.Routes;

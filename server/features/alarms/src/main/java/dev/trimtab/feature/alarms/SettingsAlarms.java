@@ -1,14 +1,14 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.feature.alarms.source.AlarmRule;
 import dev.trimtab.model.TargetId;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.trimtab.feature.approvals;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.core.target.SystemSection;
+import dev.trimtab.core.feed.SystemSection;
 import java.util.List;
 
 /** The rules of {@code /system/approvals}. The requests that they lead to belong to the core. See ADR 79. */

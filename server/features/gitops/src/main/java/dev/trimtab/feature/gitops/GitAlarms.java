@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
 import dev.trimtab.feature.gitops.settings.Repositories;

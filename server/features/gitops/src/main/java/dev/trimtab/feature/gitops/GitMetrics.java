@@ -1,8 +1,8 @@
 package dev.trimtab.feature.gitops;
 
-import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
+import dev.trimtab.instruments.metrics.Samples;
 import java.util.function.Consumer;
 
 /** How the Git repositories are. */

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.loops;
 
+import dev.trimtab.access.ownership.Owner;
+import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.access.ownership.Share;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.ownership.Owner;
-import dev.trimtab.core.ownership.OwnerSource;
-import dev.trimtab.core.ownership.Share;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;

@@ -1,13 +1,13 @@
 package dev.trimtab.feature.loops;
 
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.instruments.metrics.Samples;
 import java.util.List;
 
 /** Keeps control loops inside their guard rails. */

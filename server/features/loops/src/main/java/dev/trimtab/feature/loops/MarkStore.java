@@ -2,9 +2,9 @@ package dev.trimtab.feature.loops;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.Table;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.trimtab.feature.loops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.Comparison;
 import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;

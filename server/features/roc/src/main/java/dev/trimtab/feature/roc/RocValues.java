@@ -10,11 +10,11 @@ import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.apigen.Verb;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.pick.PickService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
+import dev.trimtab.queries.pick.PickService;
 import io.javalin.http.Context;
 
 /** {@code .../values} below the URL of a leaf, or of an entry for its one key: the values that the model allows there. */

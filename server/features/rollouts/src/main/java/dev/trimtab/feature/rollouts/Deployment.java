@@ -2,8 +2,8 @@ package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.trimtab.core.ownership.Owner;
-import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.access.ownership.Owner;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Content;
@@ -154,7 +154,8 @@ final class Deployment {
     }
 
     /** The hold on the whole deployment, in words; null for none. */
-    @Nullable String hold() {
+    @Nullable
+    String hold() {
         return hold;
     }
 

@@ -3,7 +3,7 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.resume.UnfinishedWork;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import java.util.List;

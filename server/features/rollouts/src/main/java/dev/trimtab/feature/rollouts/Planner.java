@@ -1,7 +1,7 @@
 package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;

@@ -2,11 +2,11 @@ package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.ownership.Ownership;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;

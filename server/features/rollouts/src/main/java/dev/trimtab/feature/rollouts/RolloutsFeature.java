@@ -3,14 +3,14 @@ package dev.trimtab.feature.rollouts;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.POST;
 
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Collections;

@@ -1,11 +1,10 @@
 package dev.trimtab.feature.services;
 
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.feature.services.catalog.CatalogReader;
 import dev.trimtab.feature.services.override.PoolLeaves;
 import dev.trimtab.feature.services.override.Restorer;
@@ -15,6 +14,7 @@ import dev.trimtab.feature.services.rest.ServiceResource;
 import dev.trimtab.feature.services.status.OutdatedAlarms;
 import dev.trimtab.feature.services.status.StatusTracker;
 import dev.trimtab.feature.services.status.TemplateAlarms;
+import dev.trimtab.instruments.metrics.Samples;
 import java.util.List;
 
 /** Renders service instances into their targets. */

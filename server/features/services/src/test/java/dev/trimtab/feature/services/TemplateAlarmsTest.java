@@ -2,9 +2,9 @@ package dev.trimtab.feature.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.feature.services.catalog.CatalogReader;

@@ -7,22 +7,23 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.Lists;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.core.action.ActionCall;
-import dev.trimtab.core.action.ActionHandler;
-import dev.trimtab.core.action.ActionService;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.erasure.Erasures;
+import dev.trimtab.core.port.action.ActionCall;
+import dev.trimtab.core.port.action.ActionHandler;
+import dev.trimtab.core.port.action.ActionService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.feature.sims.erasure.Erasures;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,7 @@ final class KeyErasure implements ActionHandler {
             "The Raft log of each node has them, encrypted, until it is compacted. It is in no backup, and no request reads it.");
 
     private final Platform services;
+    private final Erasures erasures;
 
     /** At most one for each target. */
     private final Map<TargetId, Running> running = new ConcurrentHashMap<>();
@@ -68,12 +70,25 @@ final class KeyErasure implements ActionHandler {
 
     KeyErasure(Platform services) {
         this.services = services;
+        this.erasures = new Erasures(
+                services.store(),
+                new ChangeRequests.Services(
+                        services.store(),
+                        services.targets(),
+                        services.models(),
+                        services.authorizer(),
+                        services.transactions(),
+                        services.changeSets(),
+                        services.clock()),
+                services.changeRequests(),
+                services.ownership(),
+                services.workflows().secretHolder());
     }
 
     /** A long history takes longer than an action may. Then the work goes on, and the same call again waits for it. */
     @Override
     public JsonNode call(ActionCall call) {
-        services.erasures().requireRight(call.principal(), call.target());
+        erasures.requireRight(call.principal(), call.target());
         Running work = running.compute(
                 call.target(), (_, known) -> known == null || known.output().isDone() ? start(call) : known);
         if (!work.site().equals(call.path()) || !work.input().equals(call.input())) {
@@ -119,7 +134,7 @@ final class KeyErasure implements ActionHandler {
         var cards = new ErasedCards(visible, site, new CardHistory(services.store(), target));
         cards.choose(
                 call.input().path("card").valueStream().map(JsonNode::asText).toList());
-        Erasures erasures = services.erasures();
+
         if (isDryRun(call)) {
             return output(false, cards, erasures.find(principal, target, cards.places(), KeyErasure::isK));
         }

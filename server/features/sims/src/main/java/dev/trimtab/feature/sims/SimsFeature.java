@@ -3,8 +3,8 @@ package dev.trimtab.feature.sims;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
-import dev.trimtab.core.action.Actions;
-import dev.trimtab.core.audit.AuditEvent;
+import dev.trimtab.core.port.action.Actions;
+import dev.trimtab.core.port.audit.AuditEvent;
 
 /** Imports the files of SIM card vendors into Aether's sites, and erases the keys of retired cards. */
 public record SimsFeature(Platform services) implements Feature {

@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.identity.Account;
+import dev.trimtab.access.identity.Account;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.RollbackCommand;
-import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.StoredRecord;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.StoredRecord;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.FailureException;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.trimtab.feature.telemetry;
 
-import dev.trimtab.api.metrics.Samples;
-import dev.trimtab.core.past.PastService;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.past.PastService;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

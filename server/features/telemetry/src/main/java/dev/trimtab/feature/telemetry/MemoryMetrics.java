@@ -1,9 +1,9 @@
 package dev.trimtab.feature.telemetry;
 
-import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
+import dev.trimtab.instruments.metrics.Samples;
 import java.util.Comparator;
 import java.util.function.Consumer;
 

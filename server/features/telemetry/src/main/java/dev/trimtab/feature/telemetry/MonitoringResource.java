@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.metrics.Metrics;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
@@ -17,6 +16,7 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.telemetry.dial.Dials;
 import dev.trimtab.feature.telemetry.dial.ScrapeTarget;
+import dev.trimtab.instruments.metrics.Metrics;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import io.javalin.http.Context;

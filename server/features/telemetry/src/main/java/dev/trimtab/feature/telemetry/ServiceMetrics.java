@@ -1,9 +1,9 @@
 package dev.trimtab.feature.telemetry;
 
-import dev.trimtab.api.metrics.Samples;
-import dev.trimtab.core.controller.ControllerStatus;
-import dev.trimtab.core.controller.Supervisor;
+import dev.trimtab.core.runtime.controller.ControllerStatus;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.List;

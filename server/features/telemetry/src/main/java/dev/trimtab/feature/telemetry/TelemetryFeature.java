@@ -1,17 +1,17 @@
 package dev.trimtab.feature.telemetry;
 
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.instruments.Instruments;
-import dev.trimtab.api.metrics.Samples;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.audit.AuditEvent;
-import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.feature.telemetry.dial.Dials;
+import dev.trimtab.instruments.Instruments;
+import dev.trimtab.instruments.metrics.Samples;
 import java.util.List;
 
 /** Dials, timelines, and the metrics of one set of services. */

@@ -1,10 +1,10 @@
 package dev.trimtab.feature.alarms.list;
 
 import dev.trimtab.api.rest.http.Urls;
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.alarms.list;
 
 import com.google.common.collect.Maps;
-import dev.trimtab.core.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

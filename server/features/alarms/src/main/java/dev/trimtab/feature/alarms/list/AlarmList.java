@@ -1,10 +1,10 @@
 package dev.trimtab.feature.alarms.list;
 
 import com.google.common.collect.Maps;
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.store.RecordStore;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.trimtab.feature.alarms.list;
 
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.model.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +26,8 @@ final class Causes {
     }
 
     /** Null for one that has no known cause. */
-    @Nullable AlarmId of(AlarmId id) {
+    @Nullable
+    AlarmId of(AlarmId id) {
         AlarmId cause = ofEffects.get(id);
         if (cause == null && !ofPlaces.isEmpty()) {
             for (Path path = id.resource().path(); cause == null && !path.isRoot(); path = path.parent()) {

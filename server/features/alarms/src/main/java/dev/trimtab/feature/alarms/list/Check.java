@@ -1,8 +1,8 @@
 package dev.trimtab.feature.alarms.list;
 
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.alarms.list;
 
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;

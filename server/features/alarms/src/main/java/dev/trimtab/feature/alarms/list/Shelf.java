@@ -2,8 +2,8 @@ package dev.trimtab.feature.alarms.list;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.model.Path;
 import java.time.Instant;

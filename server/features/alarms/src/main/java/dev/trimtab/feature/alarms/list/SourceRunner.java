@@ -1,10 +1,10 @@
 package dev.trimtab.feature.alarms.list;
 
 import com.google.common.collect.Comparators;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.model.TargetId;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

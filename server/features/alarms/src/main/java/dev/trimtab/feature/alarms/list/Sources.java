@@ -1,9 +1,9 @@
 package dev.trimtab.feature.alarms.list;
 
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.controller.Periodic;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Periodic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.trimtab.feature.alarms.route;
 
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Urls;
-import dev.trimtab.core.changerequest.ChangeRequest;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequest;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.runtime.Instance;

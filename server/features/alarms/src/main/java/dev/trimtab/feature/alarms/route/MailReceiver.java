@@ -3,7 +3,7 @@ package dev.trimtab.feature.alarms.route;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import dev.trimtab.connections.Login;
-import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.core.port.alarm.Finding;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;

@@ -1,8 +1,8 @@
 package dev.trimtab.feature.alarms.route;
 
 import com.google.common.hash.Hashing;
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Finding;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;

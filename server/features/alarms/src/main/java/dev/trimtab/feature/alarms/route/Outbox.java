@@ -2,10 +2,10 @@ package dev.trimtab.feature.alarms.route;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
-import dev.trimtab.core.store.Codec;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.Table;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.alarms.route;
 
 import com.google.common.collect.Iterables;
-import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
 import java.util.ArrayList;

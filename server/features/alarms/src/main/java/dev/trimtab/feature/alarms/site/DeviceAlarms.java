@@ -1,15 +1,15 @@
 package dev.trimtab.feature.alarms.site;
 
 import com.google.common.base.Suppliers;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.feature.alarms.source.TargetCache;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;

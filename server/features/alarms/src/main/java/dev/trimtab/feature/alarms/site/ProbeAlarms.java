@@ -3,16 +3,16 @@ package dev.trimtab.feature.alarms.site;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.api.metrics.Prometheus;
 import dev.trimtab.connections.CredentialSource;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -78,7 +78,8 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
             Instant started,
             CompletableFuture<Answer> answer,
             @Nullable Answer before) {
-        @Nullable Answer newest() {
+        @Nullable
+        Answer newest() {
             return answer.isDone() ? answer.join() : before;
         }
     }

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.alarms.site;
 
-import dev.trimtab.core.alarm.Resource;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;

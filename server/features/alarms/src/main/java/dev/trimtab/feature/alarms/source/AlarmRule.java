@@ -1,7 +1,7 @@
 package dev.trimtab.feature.alarms.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.Comparison;
 import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.target.SystemModel;

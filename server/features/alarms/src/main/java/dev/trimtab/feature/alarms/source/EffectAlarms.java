@@ -1,17 +1,17 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.core.southbound.Backends;
-import dev.trimtab.core.southbound.backend.Remark;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.Backends;
+import dev.trimtab.southbound.backend.Remark;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

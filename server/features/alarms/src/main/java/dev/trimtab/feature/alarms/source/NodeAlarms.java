@@ -1,14 +1,14 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.api.cluster.status.CertificateEnd;
-import dev.trimtab.api.cluster.status.ClusterStatus;
-import dev.trimtab.api.cluster.status.Role;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.cluster.status.CertificateEnd;
+import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.cluster.status.Role;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

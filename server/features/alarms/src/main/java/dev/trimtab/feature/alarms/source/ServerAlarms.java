@@ -1,16 +1,16 @@
 package dev.trimtab.feature.alarms.source;
 
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.core.controller.ControllerStatus;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.runtime.controller.ControllerStatus;
 import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.trimtab.feature.alarms.route;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.feature.alarms.list.Alarm;
 import java.time.Duration;
 import java.time.Instant;

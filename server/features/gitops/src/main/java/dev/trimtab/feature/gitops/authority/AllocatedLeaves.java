@@ -1,6 +1,6 @@
 package dev.trimtab.feature.gitops.authority;
 
-import dev.trimtab.core.ownership.Place;
+import dev.trimtab.access.ownership.Place;
 import dev.trimtab.model.Path;
 import java.util.List;
 

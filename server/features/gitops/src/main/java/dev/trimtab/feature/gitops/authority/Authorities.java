@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops.authority;
 
-import dev.trimtab.core.ownership.Overrides;
-import dev.trimtab.core.ownership.Ownership;
+import dev.trimtab.access.ownership.Overrides;
+import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.settings.Repositories;

@@ -1,10 +1,10 @@
 package dev.trimtab.feature.gitops.authority;
 
+import dev.trimtab.access.ownership.Overrides;
+import dev.trimtab.access.ownership.Owner;
+import dev.trimtab.access.ownership.Place;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.ownership.Overrides;
-import dev.trimtab.core.ownership.Owner;
-import dev.trimtab.core.ownership.Place;
 import dev.trimtab.feature.gitops.settings.LatchPolicy;
 import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;

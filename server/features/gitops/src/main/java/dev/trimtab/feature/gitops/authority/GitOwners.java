@@ -1,15 +1,15 @@
 package dev.trimtab.feature.gitops.authority;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.access.ownership.Overrides;
+import dev.trimtab.access.ownership.Owner;
+import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.access.ownership.Place;
+import dev.trimtab.access.ownership.Share;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.ownership.Overrides;
-import dev.trimtab.core.ownership.Owner;
-import dev.trimtab.core.ownership.OwnerSource;
-import dev.trimtab.core.ownership.Place;
-import dev.trimtab.core.ownership.Share;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.feature.gitops.files.Layout;

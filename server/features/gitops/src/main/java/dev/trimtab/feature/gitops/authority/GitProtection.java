@@ -1,6 +1,7 @@
 package dev.trimtab.feature.gitops.authority;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
@@ -12,7 +13,6 @@ import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
-import dev.trimtab.core.ownership.Overrides;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Annotations;

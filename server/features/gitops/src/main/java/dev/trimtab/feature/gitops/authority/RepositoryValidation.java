@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops.authority;
 
+import dev.trimtab.access.ownership.Place;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Check;
-import dev.trimtab.core.ownership.Place;
-import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.gitops.settings.Repositories;

@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops.authority;
 
+import dev.trimtab.access.ownership.Place;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Check;
-import dev.trimtab.core.ownership.Place;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;

@@ -1,19 +1,19 @@
 package dev.trimtab.feature.gitops.control;
 
-import dev.trimtab.api.policy.RestoredBindings;
+import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.controller.Periodic;
-import dev.trimtab.core.controller.Supervised;
-import dev.trimtab.core.controller.Supervisor;
-import dev.trimtab.core.history.VisibleChanges;
-import dev.trimtab.core.ownership.OwnerSource;
+import dev.trimtab.core.log.history.VisibleChanges;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Periodic;
+import dev.trimtab.core.runtime.controller.Supervised;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.document.Sealed;

@@ -1,10 +1,10 @@
 package dev.trimtab.feature.gitops.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.store.Codec;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.Table;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.gitops.latch;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;

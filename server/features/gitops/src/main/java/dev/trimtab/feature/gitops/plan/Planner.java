@@ -11,7 +11,7 @@ import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.VisibleChanges;
+import dev.trimtab.core.log.history.VisibleChanges;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;

@@ -13,7 +13,7 @@ import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetLockedException;
-import dev.trimtab.core.store.RecordChange;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.feature.gitops.authority.Authority;

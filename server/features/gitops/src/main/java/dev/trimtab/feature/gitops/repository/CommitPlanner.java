@@ -1,15 +1,15 @@
 package dev.trimtab.feature.gitops.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.access.ownership.Overrides;
+import dev.trimtab.access.ownership.Owner;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.ownership.Overrides;
-import dev.trimtab.core.ownership.Owner;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.feature.gitops.authority.AllocatedLeaves;

@@ -2,15 +2,15 @@ package dev.trimtab.feature.gitops.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.access.identity.Account;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.api.identity.Account;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetLockedException;
-import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.document.Node;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;

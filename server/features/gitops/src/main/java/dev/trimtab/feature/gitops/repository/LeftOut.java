@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.core.changerequest.ChangeRequest;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.gitops.files.FileException;
@@ -8,6 +7,7 @@ import dev.trimtab.feature.gitops.plan.Plan;
 import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import dev.trimtab.reviews.changerequest.ChangeRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

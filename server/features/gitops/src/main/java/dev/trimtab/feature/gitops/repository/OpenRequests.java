@@ -1,8 +1,8 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.core.changerequest.ChangeRequest;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops.repository;
 
 import dev.trimtab.adapter.git.GitSettings;
-import dev.trimtab.core.resume.UnfinishedWork;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.document.ConfigFiles;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.TargetFolder;

@@ -1,19 +1,19 @@
 package dev.trimtab.feature.gitops.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.access.ownership.Owner;
+import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.api.policy.RestoredBindings;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.ownership.Owner;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.core.resume.UnfinishedWork;
-import dev.trimtab.core.store.RecordChange;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;

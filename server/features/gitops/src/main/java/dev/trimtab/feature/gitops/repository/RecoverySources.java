@@ -4,7 +4,7 @@ import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.core.resume.UnfinishedWork;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.SealingKeys;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;

@@ -2,14 +2,14 @@ package dev.trimtab.feature.gitops.repository;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.ownership.Overrides;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;

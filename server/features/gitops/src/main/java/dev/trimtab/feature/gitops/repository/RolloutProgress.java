@@ -1,10 +1,10 @@
 package dev.trimtab.feature.gitops.repository;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.access.identity.Account;
 import dev.trimtab.adapter.git.YamlText;
-import dev.trimtab.api.identity.Account;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.resume.UnfinishedWork;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.feature.gitops.authority.Authority;

@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.core.resume.UnfinishedWork;
-import dev.trimtab.core.southbound.UnrestoredTargets;
-import dev.trimtab.core.target.TargetView;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.UnrestoredTargets;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;

@@ -1,17 +1,17 @@
 package dev.trimtab.feature.gitops.repository;
 
+import dev.trimtab.access.ownership.Owner;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.history.Transaction;
-import dev.trimtab.core.history.TransactionCodec;
-import dev.trimtab.core.ownership.Owner;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.Numbering;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.log.history.TransactionCodec;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.store.CommittedTransaction;
-import dev.trimtab.core.store.Numbering;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.feature.gitops.authority.AllocatedLeaves;

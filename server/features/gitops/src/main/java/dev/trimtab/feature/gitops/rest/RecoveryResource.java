@@ -2,9 +2,9 @@ package dev.trimtab.feature.gitops.rest;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.access.identity.Account;
+import dev.trimtab.access.identity.People;
 import dev.trimtab.adapter.git.GitSettings;
-import dev.trimtab.api.identity.Account;
-import dev.trimtab.api.identity.People;
 import dev.trimtab.api.rest.http.Body;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.ownership.Place;
+import dev.trimtab.access.ownership.Place;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.gitops.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.access.ownership.Owner;
+import dev.trimtab.access.ownership.Place;
 import dev.trimtab.adapter.git.GitSettings;
-import dev.trimtab.core.ownership.Owner;
-import dev.trimtab.core.ownership.Place;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.trimtab.feature.gitops.latch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.ownership.Place;
+import dev.trimtab.access.ownership.Place;
 import dev.trimtab.feature.gitops.settings.LatchPolicy;
 import dev.trimtab.feature.gitops.settings.Rounding;
 import dev.trimtab.model.Path;

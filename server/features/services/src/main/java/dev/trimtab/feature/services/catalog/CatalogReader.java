@@ -2,8 +2,8 @@ package dev.trimtab.feature.services.catalog;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;

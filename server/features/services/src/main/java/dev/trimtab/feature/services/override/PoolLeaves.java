@@ -1,9 +1,9 @@
 package dev.trimtab.feature.services.override;
 
-import dev.trimtab.core.ownership.OwnerSource;
-import dev.trimtab.core.ownership.Place;
+import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.access.ownership.Place;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.feature.services.catalog.CatalogReader;
 import dev.trimtab.model.TargetId;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.services.render;
 
 import dev.trimtab.core.candidate.Renderer;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.schema.PathExpansion;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;

@@ -1,16 +1,15 @@
 package dev.trimtab.feature.services.render;
 
+import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.access.ownership.SecretFlows;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.ownership.OwnerSource;
-import dev.trimtab.core.ownership.SecretFlows;
-import dev.trimtab.core.southbound.diff.ChangedPaths;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.feature.services.catalog.Catalog;
@@ -20,6 +19,7 @@ import dev.trimtab.feature.services.catalog.Templates;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.diff.ChangedPaths;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

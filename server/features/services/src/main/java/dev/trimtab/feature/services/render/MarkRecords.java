@@ -1,16 +1,16 @@
 package dev.trimtab.feature.services.render;
 
 import com.google.common.hash.Hashing;
+import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.ownership.Overrides;
-import dev.trimtab.core.store.Codec;
-import dev.trimtab.core.store.RecordChange;
-import dev.trimtab.core.store.RecordStore;
-import dev.trimtab.core.store.Table;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;

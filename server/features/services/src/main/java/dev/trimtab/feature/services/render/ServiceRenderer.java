@@ -18,7 +18,7 @@ import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.store.ConfigStore;
+import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.SchemaNode;

@@ -1,10 +1,10 @@
 package dev.trimtab.feature.services.status;
 
-import dev.trimtab.core.catalog.TargetOperations;
-import dev.trimtab.core.store.BackendId;
-import dev.trimtab.core.store.ResultStore;
-import dev.trimtab.core.store.TargetResult;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.ResultStore;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.services.status;
 
-import dev.trimtab.api.metrics.Samples;
+import dev.trimtab.instruments.metrics.Samples;
 import java.util.Locale;
 
 /** How an instance stands, from the best to the worst. */

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.telemetry.dial;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.metrics.Prometheus;
-import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,15 +1,15 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.core.alarm.AlarmId;
-import dev.trimtab.core.alarm.AlarmSource;
-import dev.trimtab.core.alarm.AlarmType;
-import dev.trimtab.core.alarm.Finding;
-import dev.trimtab.core.alarm.Findings;
-import dev.trimtab.core.alarm.Resource;
-import dev.trimtab.core.alarm.Severity;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.metrics.Prometheus;
-import dev.trimtab.core.controller.Controller;
-import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.telemetry.dial;
 
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.core.target.TargetView;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -61,7 +61,8 @@ record DialValues(LoadedModel model, long transaction, Map<Dial, Map<Path, Objec
     }
 
     /** As a tree of state; null if there are none. */
-    @Nullable DataTreeSnapshot tree() {
+    @Nullable
+    DataTreeSnapshot tree() {
         if (values.isEmpty()) {
             return null;
         }

@@ -1,21 +1,21 @@
 package dev.trimtab.feature.telemetry.dial;
 
-import dev.trimtab.api.metrics.Prometheus;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.admission.AdmissionCheck;
-import dev.trimtab.core.alarm.AlarmSource;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.controller.Controller;
+import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.Models;
-import dev.trimtab.core.target.SystemSection;
-import dev.trimtab.core.target.TargetView;
-import dev.trimtab.core.target.Targets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.instruments.metrics.Prometheus;
 import dev.trimtab.model.Path;
 import java.time.Duration;
 import java.time.Instant;

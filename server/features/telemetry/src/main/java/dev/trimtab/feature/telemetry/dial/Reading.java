@@ -1,7 +1,7 @@
 package dev.trimtab.feature.telemetry.dial;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.api.metrics.Prometheus;
+import dev.trimtab.instruments.metrics.Prometheus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,0 +1,83 @@
+package dev.trimtab.access.credentials;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.candidate.Guesses;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Refuses stored credentials that are no set of files, or that a folder would hide. No message quotes them.
+ *
+ * @param folders has the folders of credentials
+ */
+public record CredentialValidation(Path folders, Authorizer authorizer) implements AdmissionCheck {
+    private static final int FILES_MAX = 32;
+    private static final int BYTES_MAX = 1 << 20;
+    private static final Pattern FILE = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_.\\-]{0,62}");
+
+    @Override
+    public Check place() {
+        return Check.SETTINGS;
+    }
+
+    @Override
+    public Verdict check(Write write) {
+        if (!write.named().contains(TargetId.SYSTEM)) {
+            return Verdict.ALLOW;
+        }
+        LoadedModel model = write.targets().require(TargetId.SYSTEM).model();
+        var before = new CredentialList(model, write.system());
+        var after = new CredentialList(model, write.systemAfter());
+        // If a write of the same files passed where others are refused, it would confirm a guess.
+        var written = Set.copyOf(Guesses.of(authorizer, write.command(), TargetId.SYSTEM, model));
+        List<Violation> violations = new ArrayList<>();
+        for (String name : after.names()) {
+            after.text(name)
+                    .filter(text -> !before.text(name).equals(Optional.of(text))
+                            || written.contains(CredentialList.path(name).child("files")))
+                    .flatMap(text -> problem(name, CredentialList.parse(text)))
+                    .ifPresent(problem -> violations.add(new Violation(
+                            CredentialList.path(name).child("files"), "credentials", null, problem, null)));
+        }
+        return Verdict.ofSettings(violations);
+    }
+
+    private Optional<String> problem(String name, JsonNode files) {
+        if (Credentials.hasFolder(folders, name)) {
+            return Optional.of(
+                    "the server has a folder of credentials with this name; choose another name, or remove the folder");
+        }
+        if (files.isEmpty() || files.size() > FILES_MAX) {
+            return Optional.of("credentials have 1 to " + FILES_MAX + " files");
+        }
+        if (!files.propertyStream().allMatch(file -> FILE.matcher(file.getKey()).matches())) {
+            return Optional.of(
+                    "a file has a name of up to 63 letters, digits, _, - and dots, with a letter or _ first, such as ca.crt");
+        }
+        if (!files.valueStream().allMatch(JsonNode::isTextual)) {
+            return Optional.of("the content of a file is a string");
+        }
+        if (files.valueStream().anyMatch(file -> file.asText().equals(Mask.TEXT))) {
+            return Optional.of("'" + Mask.TEXT + "' cannot keep a single file: write all of them");
+        }
+        long bytes = files.valueStream()
+                .mapToLong(file -> file.asText().getBytes(StandardCharsets.UTF_8).length)
+                .sum();
+        return bytes > BYTES_MAX ? Optional.of("the files have more than 1 MiB together") : Optional.empty();
+    }
+}

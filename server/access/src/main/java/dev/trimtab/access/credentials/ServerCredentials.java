@@ -1,0 +1,66 @@
+package dev.trimtab.access.credentials;
+
+import dev.trimtab.connections.CredentialFile;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.model.TargetId;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The credentials of a server: its folders, and those in the store. A folder wins, and the files of the two are never mixed. Thread-safe. */
+public final class ServerCredentials implements CredentialSource {
+    private final Path folders;
+    private final Targets targets;
+
+    /** Reads nothing yet; {@code folders} has a folder for each name. */
+    public ServerCredentials(Path folders, Targets targets) {
+        this.folders = folders;
+        this.targets = targets;
+    }
+
+    /** Stored ones are as they are now, and stay so: their CA certificate and their secrets belong together. */
+    @Override
+    public Credentials named(String name) {
+        return named(name, targets.require(TargetId.SYSTEM));
+    }
+
+    /** As they are in this configuration of {@code system}, which need not be committed. */
+    public Credentials named(String name, TargetView system) {
+        if (Credentials.hasFolder(folders, name)) {
+            return Credentials.in(folders.resolve(name));
+        }
+        return CredentialList.of(system)
+                .text(name)
+                .map(text -> Credentials.of(name, CredentialList.files(text)))
+                .orElseThrow(() -> new CredentialsException("the server's folder of credentials has no folder '" + name
+                        + "', and none of that name are stored"));
+    }
+
+    /** The files of stored credentials that are in use and have a name of certificates, each by {@code NAME/FILE}. */
+    public Map<String, CredentialFile> storedCertificates() {
+        var list = CredentialList.committed(targets);
+        Map<String, CredentialFile> found = new HashMap<>();
+        for (String name : list.names()) {
+            Map<String, String> files = Credentials.hasFolder(folders, name)
+                    ? Map.of()
+                    : CredentialList.files(list.text(name).orElseThrow());
+            files.keySet().stream()
+                    .filter(file -> file.endsWith(".crt") || file.endsWith(".pem"))
+                    .forEach(file -> found.put(
+                            name + "/" + file, Credentials.of(name, files).require(file)));
+        }
+        return found;
+    }
+
+    @Override
+    public Path folder(String name) {
+        if (!Credentials.hasFolder(folders, name)) {
+            throw named(name).problem("they are in the store, and this adapter reads only folders");
+        }
+        return folders.resolve(name);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.trimtab.access.identity;
+
+import dev.trimtab.core.authz.Origin;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.log.Leadership;
+import dev.trimtab.core.port.audit.Audit;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.port.audit.AuditEvent.Action;
+import dev.trimtab.core.port.audit.AuditEvent.Outcome;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** The one place where credentials become a principal, for every edge. May be called from any number of threads. */
+public final class Authenticator {
+    private final List<CredentialVerifier> verifiers;
+    private final Predicate<String> isUser;
+    private final Audit audit;
+    private final Leadership leadership;
+
+    /**
+     * @param verifiers one for each kind of credentials, the cheapest first
+     * @param isUser whether there is a user of this name. Other names are not recorded: people type passwords there by mistake
+     * @param audit is told who was refused, and who signed in
+     * @param leadership confirmed for each request, so that a node that is cut off answers nobody from old data
+     */
+    Authenticator(List<CredentialVerifier> verifiers, Predicate<String> isUser, Audit audit, Leadership leadership) {
+        this.leadership = leadership;
+        this.verifiers = List.copyOf(verifiers);
+        this.isUser = isUser;
+        this.audit = audit;
+    }
+
+    /** The same without a record. */
+    public Authenticator(List<CredentialVerifier> verifiers) {
+        this(verifiers, _ -> false, Audit.NONE, new Leadership() {});
+    }
+
+    /**
+     * Who sent a request, and until when that is known.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException as {@link CredentialVerifier#verify}, or with {@code Unauthenticated} if no
+     *     verifier knows the credentials
+     */
+    public Identity identify(Credentials credentials, Origin origin) {
+        leadership.confirmLeadership();
+        return verify(credentials, origin);
+    }
+
+    private Identity verify(Credentials credentials, Origin origin) {
+        for (CredentialVerifier verifier : verifiers) {
+            var identity = verifier.verify(credentials, origin);
+            if (identity.isPresent()) {
+                return identity.get();
+            }
+        }
+        throw new Failure.Unauthenticated(
+                        credentials instanceof Credentials.None
+                                ? "the request does not say who sent it: send a token, or a user's name and password"
+                                : "the credentials are not accepted: this server does not know who issued them")
+                .asException();
+    }
+
+    /** Who has these credentials; throws as {@link #identify}. */
+    public Principal authenticate(Credentials credentials) {
+        return identify(credentials, Origin.SERVER).principal();
+    }
+
+    /** Who sent a request, and from where; throws as {@link #identify}. */
+    public Principal authenticate(Credentials credentials, Origin origin) {
+        leadership.confirmLeadership();
+        try {
+            return verify(credentials, origin).principal().from(origin);
+        } catch (FailureException e) {
+            if (!(credentials instanceof Credentials.None)) {
+                refused(
+                        credentials instanceof Credentials.Basic(String name, String _) ? name : "",
+                        origin,
+                        e.failure());
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Lets somebody log in.
+     *
+     * @param name who they say they are; empty if they do not
+     * @param login gives them something that proves it from now on, or throws
+     * @param token the proof in the answer of {@code login}
+     */
+    public <T> T logIn(String name, Origin origin, Supplier<T> login, Function<T, String> token) {
+        leadership.confirmLeadership();
+        try {
+            T answer = login.get();
+            Principal principal = identify(new Credentials.Bearer(token.apply(answer)), origin)
+                    .principal();
+            audit.record(new AuditEvent(principal.from(origin), Action.SIGN_IN, "login", Outcome.DONE));
+            return answer;
+        } catch (FailureException e) {
+            refused(name, origin, e.failure());
+            throw e;
+        }
+    }
+
+    private void refused(String name, Origin origin, Failure failure) {
+        var somebody = new Principal(isUser.test(name) ? name : "", Set.of(), "", origin);
+        audit.record(new AuditEvent(somebody, Action.SIGN_IN, "login", Outcome.of(failure)));
+    }
+}

@@ -1,0 +1,65 @@
+package dev.trimtab.access.identity;
+
+import com.google.common.hash.HashFunction;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.port.audit.Audit;
+import dev.trimtab.engine.failure.Failure;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Whom the server knows.
+ *
+ * @param authenticator asked with each request
+ * @param sessions logins with a name and a password
+ * @param people the accounts, for those who manage them
+ * @param keyedHash that nobody but the servers of this store can compute
+ */
+public record Identities(Authenticator authenticator, Sessions sessions, People people, HashFunction keyedHash) {
+    /**
+     * Puts the parts together, for a store that has accounts: see {@link FirstAccounts}.
+     *
+     * @param others know credentials that this server did not give out
+     * @param audit is told who logs in, and who is refused
+     */
+    public static Identities of(
+            ConfigStore store,
+            Authorizer authorizer,
+            Tokens tokens,
+            List<CredentialVerifier> others,
+            Audit audit,
+            Clock clock) {
+        var accounts = new Accounts(store);
+        var passwords = new Passwords(accounts, clock);
+        var sessions = new Sessions(accounts, passwords, tokens);
+        var own = Stream.of(sessions, new ServiceTokens(accounts, clock), passwords);
+        return new Identities(
+                new Authenticator(
+                        Stream.concat(own, others.stream().map(other -> notAnAccount(other, accounts)))
+                                .toList(),
+                        name -> accounts.find(name).isPresent(),
+                        audit,
+                        store),
+                sessions,
+                new People(accounts, passwords, authorizer, clock),
+                tokens.keyedHash());
+    }
+
+    /** Rights, change sets and the audit record go by names, so nobody from elsewhere may have the name of an account here. */
+    private static CredentialVerifier notAnAccount(CredentialVerifier other, Accounts accounts) {
+        return credentials -> {
+            Optional<Identity> identity = other.verify(credentials);
+            identity.map(known -> known.principal().subject())
+                    .filter(name -> accounts.find(name).isPresent())
+                    .ifPresent(name -> {
+                        throw new Failure.Unauthenticated("this server has a user '" + name
+                                        + "' of its own, so nobody else can sign in with that name")
+                                .asException();
+                    });
+            return identity;
+        };
+    }
+}

@@ -1,0 +1,12 @@
+package dev.trimtab.access.identity;
+
+import dev.trimtab.core.authz.Principal;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Who presented credentials.
+ *
+ * @param expires when the credentials stop being good by themselves; empty for a password
+ */
+public record Identity(Principal principal, Optional<Instant> expires) {}

@@ -1,0 +1,299 @@
+package dev.trimtab.access.identity;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * What administrators do with the accounts of this server, and what everybody does with their own password. Thread-safe.
+ *
+ * <p>All methods throw {@link FailureException} with {@code Denied} for those who may not, {@code NotFound} for an account that does not
+ * exist, {@code Malformed} for a value outside its bounds, and {@code FailedPrecondition} where the last administrator would go. A change
+ * takes effect at once, also for logins and tokens that were given out before.
+ */
+public final class People {
+    public static final Duration TOKEN_LIFETIME_MAX = Duration.ofDays(3650);
+    private static final int TOKENS_MAX = 50;
+
+    private final Accounts accounts;
+    private final Passwords passwords;
+    private final Authorizer authorizer;
+    private final InstantSource clock;
+    private final SecureRandom random = new SecureRandom();
+
+    /** What tells a person's account from a program's. */
+    public enum Kind {
+        USER("user"),
+        SERVICE("service account");
+
+        private final String words;
+
+        Kind(String words) {
+            this.words = words;
+        }
+
+        private boolean has(Account account) {
+            return account.isService() == (this == SERVICE);
+        }
+    }
+
+    /**
+     * What can be changed of an account without its credentials.
+     *
+     * @param description empty to leave it as it is; the same for the others
+     */
+    public record Changes(Optional<String> description, Optional<Set<String>> groups, Optional<Boolean> disabled) {}
+
+    /** A token for a program. Its text is shown to whoever made it, and not kept. */
+    public record IssuedToken(AccessToken token, String text) {
+        @Override
+        public String toString() {
+            return "IssuedToken[" + token.name() + ", ...]";
+        }
+    }
+
+    People(Accounts accounts, Passwords passwords, Authorizer authorizer, InstantSource clock) {
+        this.accounts = accounts;
+        this.passwords = passwords;
+        this.authorizer = authorizer;
+        this.clock = clock;
+    }
+
+    /** In the order of their names. */
+    public List<Account> all(Principal by, Kind kind) {
+        requireAuditor(by);
+        return accounts.all().stream().filter(kind::has).toList();
+    }
+
+    public Account require(Principal by, Kind kind, String name) {
+        requireAuditor(by);
+        return require(accounts.find(name), kind, name);
+    }
+
+    /** Who a user or a service account is to the policy, for those who may see what others may do. */
+    public Principal principal(Principal by, String name) {
+        requireAuditor(by);
+        Account account = accounts.find(name)
+                .orElseThrow(
+                        () -> new Failure.NotFound("there is no user or service account '" + name + "'").asException());
+        return new Principal(account.name(), account.groups(), "none");
+    }
+
+    /** The enabled users in any of these groups. It checks no rights, so callers must not show their names. */
+    public List<Principal> members(Set<String> groups) {
+        return accounts.all().stream()
+                .filter(account -> !account.isService() && !account.disabled())
+                .filter(account -> account.groups().stream().anyMatch(groups::contains))
+                .map(account -> new Principal(account.name(), account.groups(), "none"))
+                .toList();
+    }
+
+    /** Somebody with these groups, for the same: users of an identity provider are not known here. */
+    public Principal imagined(Principal by, String name, Set<String> groups) {
+        requireAuditor(by);
+        return new Principal(name, groups, "none");
+    }
+
+    private boolean may(Principal by, Action action) {
+        return authorizer.decide(by, action, TargetId.SYSTEM).allows(Path.ROOT);
+    }
+
+    /** Who manages accounts sees them, too. */
+    private void requireAuditor(Principal by) {
+        if (!may(by, Action.AUDIT) && !may(by, Action.ADMIN)) {
+            throw new Failure.Denied(by.subject() + " may not see who may do what").asException();
+        }
+    }
+
+    /** Refuses whoever may not manage accounts. */
+    public void requireAdministrator(Principal by) {
+        if (!may(by, Action.ADMIN)) {
+            throw new Failure.Denied(by.subject() + " may not manage users and service accounts").asException();
+        }
+    }
+
+    private static Account require(Optional<Account> account, Kind kind, String name) {
+        return account.filter(kind::has)
+                .orElseThrow(() -> new Failure.NotFound("there is no " + kind.words + " '" + name + "'").asException());
+    }
+
+    /**
+     * Adds a user.
+     *
+     * @param password empty for a random one
+     * @return the password
+     */
+    public String addUser(Principal by, String name, Optional<String> password, Changes settings) {
+        requireAdministrator(by);
+        String chosen = password.orElseGet(() -> PasswordHash.randomPassword(random));
+        add(name, settings, new Account.Password(hash(chosen)));
+        return chosen;
+    }
+
+    public void addServiceAccount(Principal by, String name, Changes settings) {
+        requireAdministrator(by);
+        add(name, settings, new Account.Tokens(List.of()));
+    }
+
+    private void add(String name, Changes settings, Account.Login login) {
+        Account account = changed(checked(() -> new Account(name, "", Set.of(), false, login)), settings);
+        accounts.change(name, present -> {
+            if (present.isPresent()) {
+                throw new Failure.FailedPrecondition(
+                                "there is a " + kindOf(present.get()).words + " '" + name + "' already")
+                        .asException();
+            }
+            return Optional.of(account);
+        });
+    }
+
+    private static Kind kindOf(Account account) {
+        return account.isService() ? Kind.SERVICE : Kind.USER;
+    }
+
+    public void change(Principal by, Kind kind, String name, Changes changes) {
+        requireAdministrator(by);
+        change(kind, name, account -> changed(account, changes));
+    }
+
+    private static Account changed(Account account, Changes changes) {
+        boolean disabled = changes.disabled().orElse(account.disabled());
+        return checked(() -> new Account(
+                account.name(),
+                changes.description().orElse(account.description()),
+                changes.groups().orElse(account.groups()),
+                disabled,
+                account.login(),
+                account.generation() + (account.disabled() && !disabled ? 1 : 0)));
+    }
+
+    private void change(Kind kind, String name, UnaryOperator<Account> change) {
+        accounts.change(name, present -> Optional.of(change.apply(require(present, kind, name))));
+    }
+
+    /**
+     * Removes an account.
+     *
+     * @param commit commits the changes of the records together with whatever else goes with the account; false if somebody else was faster
+     */
+    public void remove(Principal by, Kind kind, String name, Predicate<List<RecordChange>> commit) {
+        requireAdministrator(by);
+        accounts.change(
+                name,
+                present -> {
+                    require(present, kind, name);
+                    return Optional.empty();
+                },
+                commit);
+    }
+
+    /**
+     * Gives a user another password.
+     *
+     * @param password empty for a random one
+     * @return the password
+     */
+    public String setPassword(Principal by, String name, Optional<String> password) {
+        requireAdministrator(by);
+        String chosen = password.orElseGet(() -> PasswordHash.randomPassword(random));
+        var login = new Account.Password(hash(chosen));
+        change(Kind.USER, name, account -> account.with(login));
+        return chosen;
+    }
+
+    /**
+     * Gives {@code user} another password in place of the present one.
+     *
+     * @throws FailureException with {@code Denied} when the present one is wrong, {@code Throttled} to a guesser
+     */
+    public void setOwnPassword(Principal user, String present, String next) {
+        require(accounts.find(user.subject()), Kind.USER, user.subject());
+        try {
+            passwords.verify(user.subject(), present, user.origin());
+        } catch (FailureException e) {
+            throw e.failure() instanceof Failure.Unauthenticated
+                    ? new Failure.Denied("the present password is another one").asException()
+                    : e;
+        }
+        var login = new Account.Password(hash(next));
+        change(Kind.USER, user.subject(), account -> account.with(login));
+    }
+
+    private PasswordHash hash(String password) {
+        return checked(() -> PasswordHash.ofChosen(password, random));
+    }
+
+    /**
+     * Makes a token for a service account.
+     *
+     * @param lifetime from one minute to {@link #TOKEN_LIFETIME_MAX}
+     */
+    public IssuedToken addToken(Principal by, String account, String name, Duration lifetime) {
+        requireAdministrator(by);
+        if (lifetime.compareTo(Duration.ofMinutes(1)) < 0 || lifetime.compareTo(TOKEN_LIFETIME_MAX) > 0) {
+            throw malformed("a token is good for one minute to " + TOKEN_LIFETIME_MAX.toDays() + " days");
+        }
+        Instant now = Instant.ofEpochSecond(clock.instant().getEpochSecond());
+        String text = ServiceTokens.make(account);
+        AccessToken token = checked(() -> new AccessToken(name, ServiceTokens.digest(text), now, now.plus(lifetime)));
+        change(Kind.SERVICE, account, present -> present.with(with(present.tokens(), token)));
+        return new IssuedToken(token, text);
+    }
+
+    private static Account.Tokens with(List<AccessToken> present, AccessToken token) {
+        if (present.stream().anyMatch(other -> other.name().equals(token.name()))) {
+            throw new Failure.FailedPrecondition("there is a token '" + token.name() + "' already").asException();
+        }
+        if (present.size() >= TOKENS_MAX) {
+            throw new Failure.FailedPrecondition(
+                            "a service account has at most " + TOKENS_MAX + " tokens; revoke one first")
+                    .asException();
+        }
+        List<AccessToken> all = new ArrayList<>(present);
+        all.add(token);
+        return new Account.Tokens(all);
+    }
+
+    /** Makes a token worthless. */
+    public void revokeToken(Principal by, String account, String name) {
+        requireAdministrator(by);
+        change(Kind.SERVICE, account, present -> {
+            List<AccessToken> rest = present.tokens().stream()
+                    .filter(token -> !token.name().equals(name))
+                    .toList();
+            if (rest.size() == present.tokens().size()) {
+                throw new Failure.NotFound("service account '" + account + "' has no token '" + name + "'")
+                        .asException();
+            }
+            return present.with(new Account.Tokens(rest));
+        });
+    }
+
+    private static <T> T checked(Supplier<T> value) {
+        try {
+            return value.get();
+        } catch (IllegalArgumentException e) {
+            throw malformed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static FailureException malformed(String message) {
+        return new Failure.Malformed(Path.ROOT, message).asException();
+    }
+}

@@ -1,0 +1,71 @@
+package dev.trimtab.access.identity;
+
+import dev.trimtab.access.identity.Credentials.Basic;
+import dev.trimtab.access.identity.Credentials.Bearer;
+import dev.trimtab.core.authz.Origin;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.failure.Failure;
+import java.util.Optional;
+
+/**
+ * Logins with a name and a password: each gives a token, which is good until it expires, its user logs out, is disabled or removed, or gets
+ * another password. Thread-safe.
+ */
+public final class Sessions implements CredentialVerifier {
+    private final Accounts accounts;
+    private final Passwords passwords;
+    private final Tokens tokens;
+
+    Sessions(Accounts accounts, Passwords passwords, Tokens tokens) {
+        this.accounts = accounts;
+        this.passwords = passwords;
+        this.tokens = tokens;
+    }
+
+    /**
+     * A token for a user.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException as {@link CredentialVerifier#verify}
+     */
+    public Tokens.Issued login(Basic credentials, Origin origin) {
+        Account user = passwords.verify(credentials.user(), credentials.password(), origin);
+        return tokens.issue(user.name(), stamp(user));
+    }
+
+    /**
+     * Ends the token of a login: nobody is known by it any more. Any other token stays as it is.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException as {@link CredentialVerifier#verify}
+     */
+    public void logout(Bearer credentials) {
+        if (tokens.isOurs(credentials.token())) {
+            tokens.keepLogoutsOnlyOf(user -> accounts.find(user).isPresent());
+            tokens.end(credentials.token());
+        }
+    }
+
+    @Override
+    public Optional<Identity> verify(Credentials credentials) {
+        return credentials instanceof Bearer(String token) && tokens.isOurs(token)
+                ? Optional.of(identity(tokens.verify(token)))
+                : Optional.empty();
+    }
+
+    private Identity identity(Tokens.Claims claims) {
+        Account user = accounts.find(claims.subject())
+                .filter(account -> !account.disabled() && stamp(account).equals(claims.stamp()))
+                .orElseThrow(() -> new Failure.Unauthenticated(
+                                "the token is not accepted: its user was changed since, log in again")
+                        .asException());
+        return new Identity(new Principal(user.name(), user.groups(), "token"), Optional.of(claims.expires()));
+    }
+
+    /**
+     * What changes with the user's password, and when the user is enabled again; of an account without a password nothing that a token could
+     * have.
+     */
+    private static String stamp(Account account) {
+        String password = account.login() instanceof Account.Password(PasswordHash hash) ? hash.stamp() : "";
+        return account.generation() == 0 ? password : password + "." + account.generation();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.trimtab.access.oidc;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.proc.BadJWTException;
+import dev.trimtab.core.authz.Principal;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Where a provider's claims have what a principal consists of.
+ *
+ * @param name the claim with the user's name; without it {@code sub} is the name
+ * @param groups the claim with the groups: a list, or the name of a single one
+ */
+record ClaimNames(String name, String groups) {
+    private static final int NAME_MAX = 200;
+
+    Principal principal(JWTClaimsSet claims) throws BadJWTException {
+        Object subject = claims.getClaim(name) == null ? claims.getSubject() : claims.getClaim(name);
+        return new Principal(checked(name, subject), groups(claims), "oidc");
+    }
+
+    private Set<String> groups(JWTClaimsSet claims) throws BadJWTException {
+        Object value = claims.getClaim(groups);
+        Collection<?> all = value instanceof Collection<?> list ? list : value == null ? List.of() : List.of(value);
+        for (Object group : all) {
+            checked(groups, group);
+        }
+        return all.stream().map(group -> topLevel((String) group)).collect(Collectors.toSet());
+    }
+
+    /**
+     * Keycloak can give groups with their full path. {@code /operator} is then the group {@code operator}, and {@code
+     * /acme/operator} is another one, which somebody else may have made.
+     */
+    private static String topLevel(String group) {
+        return group.lastIndexOf('/') == 0 ? group.substring(1) : group;
+    }
+
+    private static String checked(String claim, Object value) throws BadJWTException {
+        if (value instanceof String text
+                && !text.isBlank()
+                && text.length() <= NAME_MAX
+                && text.chars().noneMatch(Character::isISOControl)) {
+            return text;
+        }
+        throw new BadJWTException(
+                "its claim " + claim + " has something else than names of 1 to " + NAME_MAX + " characters");
+    }
+}

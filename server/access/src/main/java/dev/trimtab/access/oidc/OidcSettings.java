@@ -1,0 +1,34 @@
+package dev.trimtab.access.oidc;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * The identity provider, and what its tokens must say.
+ *
+ * @param issuer the provider's name for itself, an address; {@code oidc-issuer}
+ * @param audience what a token must be for; {@code oidc-audience}, default {@code trimtab}
+ * @param client the server's own name at the provider; {@code oidc-client}, default {@code trimtab}
+ * @param clientSecret a file with the secret of that client; {@code oidc-client-secret}, default none
+ * @param groupsClaim the claim that holds the groups; {@code oidc-groups-claim}, default {@code groups}
+ * @param nameClaim the claim that holds the name of the user; {@code oidc-name-claim}, default {@code preferred_username}
+ * @param tls trusts the authorities that may have signed the provider's certificate; {@code oidc-authorities}, default
+ *     those that Java trusts
+ * @param scopes what the server asks for when somebody signs in; {@code oidc-scopes}, default {@code openid profile}
+ */
+public record OidcSettings(
+        URI issuer,
+        String audience,
+        String client,
+        Optional<Path> clientSecret,
+        String groupsClaim,
+        String nameClaim,
+        Optional<SSLContext> tls,
+        List<String> scopes) {
+    public OidcSettings {
+        scopes = List.copyOf(scopes);
+    }
+}

@@ -1,0 +1,236 @@
+package dev.trimtab.access.oidc;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.trimtab.access.identity.CredentialVerifier;
+import dev.trimtab.access.identity.Credentials;
+import dev.trimtab.access.identity.Identity;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who is signed in through the provider, in the portal or on the command line. They have a random text; the provider's tokens stay here.
+ *
+ * <p>The ID token says who they are. Whenever it or the access token has expired, the provider is asked for the next ones. So it decides how long a session lasts, and changed groups
+ * take effect within minutes. While it cannot be asked, sessions go on for half an hour. Thread-safe.
+ */
+final class ProviderSessions implements CredentialVerifier {
+    private static final String BEGINNING = "trimtab-session.";
+    private static final Duration OUTAGE_MAX = Duration.ofMinutes(30);
+    private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final Duration UNKNOWN_LIFETIME = Duration.ofMinutes(5);
+
+    private final ProviderClient client;
+    private final ProviderTokens tokens;
+    private final SessionRecords records;
+    private final InstantSource clock;
+    private final SecureRandom random = new SecureRandom();
+    private final Cache<String, Session> sessions =
+            Caffeine.newBuilder().maximumSize(SessionRecords.COUNT_MAX).build();
+
+    ProviderSessions(ProviderClient client, ProviderTokens tokens, SessionRecords records, InstantSource clock) {
+        this.records = records;
+        this.client = client;
+        this.tokens = tokens;
+        this.clock = clock;
+    }
+
+    /**
+     * Gives whoever these tokens are for a session, and its text.
+     *
+     * @param nonce that the ID token has to have; empty where none was sent
+     */
+    String begin(OIDCTokens of, Optional<Nonce> nonce) throws IOException, ProviderClient.RefusedException {
+        JWT idToken = of.getIDToken();
+        if (idToken == null) {
+            throw new ProviderClient.RefusedException("its answer has no ID token");
+        }
+        JWTClaimsSet claims = tokens.ofIdToken(idToken);
+        if (nonce.isPresent() && !nonce.get().getValue().equals(claims.getClaim("nonce"))) {
+            throw new ProviderClient.RefusedException("its ID token answers another sign-in");
+        }
+        byte[] bytes = new byte[32];
+        random.nextBytes(bytes);
+        String text = BEGINNING + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        var session = new Session(text, idToken, claims.getSubject());
+        session.take(of);
+        records.add(text, session.saved());
+        sessions.put(text, session);
+        return text;
+    }
+
+    /** Ends a session. Its ID token, if there was one, tells the provider which one to end there. */
+    Optional<JWT> end(String text) {
+        Optional<Session> ended = Optional.ofNullable(find(text));
+        remove(text);
+        return ended.map(session -> session.idToken);
+    }
+
+    private @Nullable Session find(String text) {
+        return sessions.asMap()
+                .computeIfAbsent(
+                        text,
+                        _ -> records.find(text)
+                                .map(saved -> restore(text, saved))
+                                .orElse(null));
+    }
+
+    private void remove(String text) {
+        records.remove(text);
+        sessions.invalidate(text);
+    }
+
+    /** Null if it is of a kind that today's settings do not accept. */
+    private @Nullable Session restore(String text, SessionRecords.Saved saved) {
+        try {
+            var session = new Session(text, JWTParser.parse(saved.idToken()), saved.subject());
+            session.restore(saved);
+            return session;
+        } catch (ParseException | ProviderClient.RefusedException _) {
+            return null;
+        }
+    }
+
+    @Override
+    public Optional<Identity> verify(Credentials credentials) {
+        if (!(credentials instanceof Credentials.Bearer(String text)) || !text.startsWith(BEGINNING)) {
+            return Optional.empty();
+        }
+        Session session = find(text);
+        if (session == null) {
+            throw ended();
+        }
+        try {
+            return Optional.of(new Identity(session.principal(), Optional.empty()));
+        } catch (ProviderClient.RefusedException _) {
+            remove(text);
+            throw ended();
+        }
+    }
+
+    private static FailureException ended() {
+        return new Failure.Unauthenticated("the session has ended: log in again").asException();
+    }
+
+    /** One person's tokens. */
+    private final class Session {
+        private final String text;
+        private final JWT idToken;
+        private final String subject;
+        private @Nullable RefreshToken refresh;
+        private Map<String, Object> ofIdToken = Map.of();
+        private Map<String, Object> merged = Map.of();
+        private Principal principal = new Principal("", Set.of(), "oidc");
+        private Instant renewal = Instant.MIN;
+        private Instant end = Instant.MIN;
+
+        Session(String text, JWT idToken, String subject) {
+            this.text = text;
+            this.idToken = idToken;
+            this.subject = subject;
+        }
+
+        synchronized SessionRecords.Saved saved() {
+            return new SessionRecords.Saved(
+                    idToken.getParsedString(),
+                    subject,
+                    refresh == null ? "" : refresh.getValue(),
+                    ofIdToken,
+                    merged,
+                    renewal.getEpochSecond());
+        }
+
+        synchronized void restore(SessionRecords.Saved saved) throws ProviderClient.RefusedException {
+            refresh = saved.refreshToken().isEmpty() ? null : new RefreshToken(saved.refreshToken());
+            ofIdToken = saved.idClaims();
+            merged = saved.claims();
+            principal = tokens.principal(merged);
+            renewal = Instant.ofEpochSecond(saved.renewal());
+            end = renewal.plus(OUTAGE_MAX);
+        }
+
+        synchronized Principal principal() throws ProviderClient.RefusedException {
+            Instant now = clock.instant();
+            if (!now.isBefore(renewal)) {
+                try {
+                    renew();
+                } catch (IOException _) {
+                    if (!now.isBefore(end)) {
+                        throw new Failure.Unavailable("the identity provider", RETRY).asException();
+                    }
+                    renewal = now.plus(RETRY);
+                }
+            }
+            return principal;
+        }
+
+        private void renew() throws IOException, ProviderClient.RefusedException {
+            if (refresh == null) {
+                throw new ProviderClient.RefusedException("it gave no refresh token");
+            }
+            take(client.tokens(new RefreshTokenGrant(refresh)));
+            records.update(text, saved());
+        }
+
+        /**
+         * The ID token says who it is. A claim that it lacks is taken from the access token, if that is a JWT for this server: Keycloak can
+         * be set to put the groups only there. An answer to a refresh may have no ID token (OpenID Connect Core, section 12.2).
+         */
+        synchronized void take(OIDCTokens next) throws IOException, ProviderClient.RefusedException {
+            refresh = next.getRefreshToken() == null ? refresh : next.getRefreshToken(); // the one before may be void
+            Optional<JWTClaimsSet> id =
+                    next.getIDToken() == null ? Optional.empty() : Optional.of(tokens.ofIdToken(next.getIDToken()));
+            if (id.isPresent() && !subject.equals(id.get().getSubject())) {
+                throw new ProviderClient.RefusedException("its ID token is of somebody else");
+            }
+            Optional<JWTClaimsSet> access = tokens.ofAccessToken(
+                            next.getAccessToken().getValue())
+                    .filter(claims -> subject.equals(claims.getSubject()));
+
+            ofIdToken = id.map(JWTClaimsSet::toJSONObject).orElse(ofIdToken);
+            Map<String, Object> claims = new HashMap<>(ofIdToken);
+            access.ifPresent(more -> claims.putAll(more.toJSONObject()));
+            id.ifPresent(_ -> claims.putAll(ofIdToken));
+            principal = tokens.principal(claims);
+            merged = claims;
+            renewal = expiry(next, Stream.concat(id.stream(), access.stream()));
+            end = renewal.plus(OUTAGE_MAX);
+        }
+
+        /** When the first of the tokens expires. */
+        private Instant expiry(OIDCTokens next, Stream<JWTClaimsSet> verified) {
+            Instant now = clock.instant();
+            long seconds = next.getAccessToken().getLifetime();
+            Instant first = Stream.concat(
+                            verified.map(claims -> claims.getExpirationTime().toInstant()),
+                            seconds > 0
+                                    ? Stream.of(now.plusSeconds(Math.min(seconds, Integer.MAX_VALUE)))
+                                    : Stream.empty())
+                    .min(Comparator.naturalOrder())
+                    .orElse(now.plus(UNKNOWN_LIFETIME));
+            return first.isBefore(now.plus(RETRY)) ? now.plus(RETRY) : first;
+        }
+    }
+}

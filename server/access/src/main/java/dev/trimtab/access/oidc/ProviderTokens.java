@@ -1,0 +1,178 @@
+package dev.trimtab.access.oidc;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import dev.trimtab.access.identity.CredentialVerifier;
+import dev.trimtab.access.identity.Credentials;
+import dev.trimtab.access.identity.Identity;
+import dev.trimtab.access.identity.VerifiedTokens;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import java.io.IOException;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Date;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Verifies the provider's tokens: signature, algorithm, issuer, audience and expiry. Only access tokens are credentials. Source: RFC 7519, RFC 8725, RFC 9068.
+ *
+ * <p>A token that was verified is good until it expires, also when the provider changes its keys meanwhile.
+ */
+final class ProviderTokens implements CredentialVerifier {
+    /** Signatures that only the provider can make. Those with a shared secret are not among them, nor is "none". */
+    private static final Set<JWSAlgorithm> ALGORITHMS = Set.of(
+            JWSAlgorithm.RS256,
+            JWSAlgorithm.RS384,
+            JWSAlgorithm.RS512,
+            JWSAlgorithm.PS256,
+            JWSAlgorithm.PS384,
+            JWSAlgorithm.PS512,
+            JWSAlgorithm.ES256,
+            JWSAlgorithm.ES384,
+            JWSAlgorithm.ES512);
+
+    private static final Duration SKEW = Duration.ofSeconds(30);
+    private static final Duration UNAVAILABLE = Duration.ofSeconds(5);
+    private static final int CHARACTERS_MAX = 16_384;
+
+    private final InstantSource clock;
+    private final ClaimNames names;
+    private final VerifiedTokens<Identity> verified = new VerifiedTokens<>();
+    private final String client;
+    private final DefaultJWTProcessor<SecurityContext> accessTokens;
+    private final DefaultJWTProcessor<SecurityContext> idTokens;
+
+    ProviderTokens(OidcSettings settings, Provider provider, InstantSource clock) {
+        this.clock = clock;
+        this.names = new ClaimNames(settings.nameClaim(), settings.groupsClaim());
+        this.client = settings.client();
+        this.idTokens = processor(settings, settings.client(), provider, clock);
+        this.accessTokens = processor(settings, settings.audience(), provider, clock);
+        accessTokens.setJWSTypeVerifier(new DefaultJOSEObjectTypeVerifier<>(
+                JOSEObjectType.JWT, TokenKind.ACCESS_TOKEN, TokenKind.ACCESS_TOKEN_IN_FULL, null));
+    }
+
+    private static DefaultJWTProcessor<SecurityContext> processor(
+            OidcSettings settings, String audience, Provider provider, InstantSource clock) {
+        var processor = new DefaultJWTProcessor<SecurityContext>();
+        processor.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, provider));
+        var claims =
+                new DefaultJWTClaimsVerifier<SecurityContext>(
+                        Set.of(audience),
+                        new JWTClaimsSet.Builder()
+                                .issuer(settings.issuer().toString())
+                                .build(),
+                        Set.of("exp", "sub"),
+                        Set.of()) {
+                    @Override
+                    protected Date currentTime() {
+                        return Date.from(clock.instant());
+                    }
+                };
+        claims.setMaxClockSkew((int) SKEW.toSeconds());
+        processor.setJWTClaimsSetVerifier(claims);
+        return processor;
+    }
+
+    /**
+     * What an ID token for this server says. Source: OpenID Connect Core, section 3.1.3.7.
+     *
+     * @throws IOException if the provider's keys cannot be read
+     */
+    JWTClaimsSet ofIdToken(JWT token) throws IOException, ProviderClient.RefusedException {
+        try {
+            JWTClaimsSet claims = idTokens.process(token, null);
+            if (claims.getClaim("azp") instanceof String party && !party.equals(client)) {
+                throw new BadJOSEException("the ID token was issued to another client");
+            }
+            return claims;
+        } catch (KeySourceException e) {
+            throw new IOException(e);
+        } catch (BadJOSEException | JOSEException e) {
+            throw new ProviderClient.RefusedException(e);
+        }
+    }
+
+    /**
+     * What an access token says that the provider has just given to this server; empty if it is opaque, or for somebody else.
+     *
+     * @throws IOException if the provider's keys cannot be read
+     */
+    Optional<JWTClaimsSet> ofAccessToken(String token) throws IOException {
+        try {
+            return Optional.of(accessTokens.process(token, null));
+        } catch (KeySourceException e) {
+            throw new IOException(e);
+        } catch (ParseException | BadJOSEException | JOSEException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Who has these claims. */
+    Principal principal(Map<String, Object> claims) throws ProviderClient.RefusedException {
+        try {
+            return names.principal(JWTClaimsSet.parse(claims));
+        } catch (ParseException | BadJOSEException e) {
+            throw new ProviderClient.RefusedException(e);
+        }
+    }
+
+    @Override
+    public Optional<Identity> verify(Credentials credentials) {
+        return credentials instanceof Credentials.Bearer(String token)
+                ? Optional.of(identity(token))
+                : Optional.empty();
+    }
+
+    /** Who an access token is for; throws as {@link #verify}. */
+    private Identity identity(String token) {
+        if (token.length() > CHARACTERS_MAX) {
+            throw refused("it is longer than " + CHARACTERS_MAX + " characters");
+        }
+        Identity identity = verified.get(token, this::read);
+        if (identity.expires().stream().noneMatch(clock.instant()::isBefore)) {
+            throw refused("it has expired");
+        }
+        return identity;
+    }
+
+    private Identity read(String token) {
+        try {
+            JWT jwt = JWTParser.parse(token);
+            JWTClaimsSet claims = accessTokens.process(jwt, null);
+            if (!TokenKind.isAccessToken(jwt, claims, client)) {
+                throw refused("it is an ID token, or cannot be told from one; send an access token,"
+                        + " or the token of a service account");
+            }
+            Instant expires = claims.getExpirationTime().toInstant().plus(SKEW);
+            return new Identity(names.principal(claims), Optional.of(expires));
+        } catch (KeySourceException _) {
+            throw new Failure.Unavailable("the identity provider", UNAVAILABLE).asException();
+        } catch (ParseException | JOSEException _) {
+            throw refused("it is not a signed JWT of the identity provider");
+        } catch (BadJOSEException e) {
+            throw refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static FailureException refused(String reason) {
+        return new Failure.Unauthenticated("the token is not accepted: " + reason).asException();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.trimtab.access.oidc;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.hash.Hashing;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps the sessions of the identity provider in the store, so that they outlive a restart and a change of leader. A session's key is a hash of
+ * its text. Thread-safe.
+ */
+final class SessionRecords {
+    static final int COUNT_MAX = 10_000;
+
+    /** A session that nobody has used for so long is removed when another begins. */
+    private static final Duration IDLE_MAX = Duration.ofDays(30);
+
+    private static final int REMOVED_AT_ONCE = 10;
+
+    private final RecordStore store;
+    private final Table<Saved> sessions;
+    private final InstantSource clock;
+
+    /**
+     * What is kept of a session.
+     *
+     * @param refreshToken empty if the provider gave none
+     * @param idClaims those of the newest ID token
+     * @param claims from which the principal is made
+     * @param renewal when the provider is asked again, in seconds since 1970
+     */
+    record Saved(
+            String idToken,
+            String subject,
+            String refreshToken,
+            Map<String, Object> idClaims,
+            Map<String, Object> claims,
+            long renewal) {}
+
+    SessionRecords(RecordStore store, InstantSource clock) {
+        this.store = store;
+        this.sessions = new Table<>(store, "provider-sessions/", Codec.json(new ObjectMapper(), Saved.class));
+        this.clock = clock;
+    }
+
+    private static String key(String text) {
+        return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
+    }
+
+    Optional<Saved> find(String text) {
+        return sessions.get(key(text));
+    }
+
+    /** Adds a session. Idle ones make room, or else the one that was renewed longest ago. */
+    synchronized void add(String text, Saved session) {
+        List<Table.Row<Saved>> all = sessions.rows();
+        long idle = clock.instant().minus(IDLE_MAX).getEpochSecond();
+        List<RecordChange> removals = all.stream()
+                .sorted(Comparator.comparingLong(Table.Row::version))
+                .limit(all.size() >= COUNT_MAX ? 1 : REMOVED_AT_ONCE)
+                .filter(old -> all.size() >= COUNT_MAX || old.value().renewal() < idle)
+                .map(Table.Row::removal)
+                .toList();
+        if (!removals.isEmpty()) {
+            store.change(removals);
+        }
+        sessions.put(key(text), session);
+    }
+
+    /** Saves renewed tokens, unless the session has ended meanwhile. */
+    void update(String text, Saved session) {
+        sessions.update(key(text), present -> present.map(_ -> session));
+    }
+
+    void remove(String text) {
+        sessions.remove(key(text));
+    }
+}

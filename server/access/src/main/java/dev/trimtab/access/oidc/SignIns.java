@@ -1,0 +1,203 @@
+package dev.trimtab.access.oidc;
+
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
+import com.nimbusds.oauth2.sdk.device.DeviceCode;
+import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.trimtab.access.identity.SignInThrottle;
+import dev.trimtab.access.identity.SignInTurns;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Signs people in through the provider: in this browser with a code (OpenID Connect Core, section 3.1; PKCE, RFC 7636), or on another device
+ * (RFC 8628). Thread-safe.
+ */
+public final class SignIns {
+    private static final Duration RETRY = Duration.ofSeconds(5);
+    /** Questions of one kind to the provider at one time that anybody can make this server ask. */
+    private static final int QUESTIONS_MAX = 8;
+
+    private static final Duration QUESTION_WAIT_MAX = Duration.ofSeconds(2);
+
+    private final ProviderClient client;
+    private final ProviderSessions sessions;
+    private final SignInSeal seal;
+    private final SignInThrottle devices;
+    /** Each kind has turns of its own: who asks for one without end keeps nobody from the others. */
+    private final SignInTurns codes = new SignInTurns(QUESTIONS_MAX, QUESTION_WAIT_MAX);
+
+    private final SignInTurns deviceBeginnings = new SignInTurns(QUESTIONS_MAX, QUESTION_WAIT_MAX);
+    private final SignInTurns deviceEnds = new SignInTurns(QUESTIONS_MAX, QUESTION_WAIT_MAX);
+
+    /**
+     * A sign-in that has begun.
+     *
+     * @param provider where the browser goes next
+     * @param kept what the browser has to show when it comes back
+     * @param patience how long it may take
+     */
+    public record Beginning(URI provider, String kept, Duration patience) {}
+
+    /**
+     * A sign-in that is finished.
+     *
+     * @param session proves from now on who they are
+     * @param page the page that they wanted
+     */
+    public record Finished(String session, String page) {
+        @Override
+        public String toString() {
+            return "Finished[..., " + page + "]";
+        }
+    }
+
+    /**
+     * What a person does on another device.
+     *
+     * @param address the page to open there
+     * @param complete the same with the code in it
+     * @param code to be typed there
+     * @param request what to ask {@link #finishOnOtherDevice} with
+     * @param interval at least so long between two questions
+     */
+    public record Device(URI address, URI complete, String code, String request, Duration interval, Duration lifetime) {
+        @Override
+        public String toString() {
+            return "Device[" + address + "]";
+        }
+    }
+
+    /**
+     * Whether a person has confirmed on the other device.
+     *
+     * @param session the text of their session; empty if they have not yet
+     * @param slowDown whether the provider wants five seconds more between all further polls (RFC 8628, section 3.5)
+     */
+    public record Poll(Optional<String> session, boolean slowDown) {
+        @Override
+        public String toString() {
+            return "Poll[..., slowDown=" + slowDown + "]";
+        }
+    }
+
+    SignIns(ProviderClient client, ProviderSessions sessions, SignInSeal seal, InstantSource clock) {
+        this.client = client;
+        this.sessions = sessions;
+        this.seal = seal;
+        this.devices = new SignInThrottle(clock);
+    }
+
+    /**
+     * Begins a sign-in in a browser.
+     *
+     * @param back where the provider sends the browser
+     * @param page which page the person wants
+     */
+    public Beginning begin(URI back, String page) {
+        BegunSignIn begun = BegunSignIn.of(back, page);
+        return ask(() -> new Beginning(client.signInPage(begun), seal.close(begun), SignInSeal.PATIENCE));
+    }
+
+    /**
+     * Finishes a sign-in with the code that the provider gave to the browser, and takes only once.
+     *
+     * @param kept what {@link #begin} gave to this browser
+     * @param state what the provider sent back with the code
+     * @throws FailureException with {@code Unauthenticated} if it was not begun here, or the provider does not accept the code
+     */
+    public Finished finish(String kept, String state, String code) {
+        BegunSignIn one = seal.open(kept)
+                .filter(begun -> begun.state().getValue().equals(state))
+                .orElseThrow(
+                        () -> new Failure.Unauthenticated("this sign-in was not begun here, or too long ago: try again")
+                                .asException());
+        return askInTurn(codes, () -> {
+            OIDCTokens tokens =
+                    client.tokens(new AuthorizationCodeGrant(new AuthorizationCode(code), one.back(), one.verifier()));
+            return new Finished(sessions.begin(tokens, Optional.of(one.nonce())), one.page());
+        });
+    }
+
+    /**
+     * Begins a sign-in on another device.
+     *
+     * @param from the address of who asks
+     * @throws FailureException with {@code Throttled} if too many were begun from there and not confirmed
+     */
+    public Device beginOnOtherDevice(String from) {
+        return askInTurn(deviceBeginnings, () -> {
+            devices.begin(from);
+            DeviceAuthorizationSuccessResponse answer = client.device();
+            URI complete = answer.getVerificationURIComplete();
+            return new Device(
+                    answer.getVerificationURI(),
+                    complete == null ? answer.getVerificationURI() : complete,
+                    answer.getUserCode().getValue(),
+                    answer.getDeviceCode().getValue(),
+                    Duration.ofSeconds(answer.getInterval()),
+                    Duration.ofSeconds(answer.getLifetime()));
+        });
+    }
+
+    /**
+     * Asks whether a person has confirmed on the other device.
+     *
+     * @param from the address of who asks
+     * @throws FailureException with {@code Unauthenticated} if they refused, or too much time has passed
+     */
+    public Poll finishOnOtherDevice(String request, String from) {
+        return askInTurn(deviceEnds, () -> {
+            try {
+                OIDCTokens tokens = client.tokens(new DeviceCodeGrant(new DeviceCode(request)));
+                String session = sessions.begin(tokens, Optional.empty());
+                devices.succeeded(from);
+                return new Poll(Optional.of(session), false);
+            } catch (ProviderClient.RefusedException e) {
+                return switch (e.code()) {
+                    case "authorization_pending" -> new Poll(Optional.empty(), false);
+                    case ProviderClient.SLOW_DOWN -> new Poll(Optional.empty(), true);
+                    default -> throw e;
+                };
+            }
+        });
+    }
+
+    /**
+     * Ends a session here.
+     *
+     * @param back where the provider sends the browser afterwards
+     * @return the page that ends it at the provider too; empty if there is none
+     */
+    public Optional<URI> end(String session, URI back) {
+        return sessions.end(session).flatMap(idToken -> ask(() -> client.signOutPage(idToken, back)));
+    }
+
+    /** A question to the provider. */
+    private interface Question<T> {
+        T ask() throws IOException, ProviderClient.RefusedException;
+    }
+
+    /** For what somebody who is not signed in can have asked as often as they like. */
+    private static <T> T askInTurn(SignInTurns turns, Question<T> question) {
+        return turns.next(() -> ask(question));
+    }
+
+    private static <T> T ask(Question<T> question) {
+        try {
+            return question.ask();
+        } catch (IOException _) {
+            throw new Failure.Unavailable("the identity provider", RETRY).asException();
+        } catch (ProviderClient.RefusedException e) {
+            throw new Failure.Unauthenticated("the identity provider refuses the sign-in: " + e.getMessage())
+                    .asException();
+        }
+    }
+}

@@ -1,0 +1,194 @@
+package dev.trimtab.access.ownership;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Places where administrators have set the ownership of Git and services aside for a time. They are records, since Git may own {@code system} too. Thread-safe. */
+public final class Overrides {
+
+    private static final Instant NEVER = Instant.parse("9999-12-31T00:00:00Z");
+    private static final Place BINDINGS = new Place(Path.parse("/system/bindings"));
+    private static final int COUNT_MAX = 200;
+    private static final int TEXT_MAX = 1000;
+    private static final Duration DURATION_MAX = Duration.ofDays(30);
+
+    /** One record has all that end at a time. */
+    private final Table<List<Entry>> timed;
+    /** Each stop has a record of its own, which is written with its transaction. */
+    private final Table<Entry> stops;
+
+    private final InstantSource clock;
+
+    /**
+     * One override.
+     *
+     * @param hasMarks false if 0.4.0 began it, which did not store the nodes that people changed under it
+     */
+    public record Entry(TargetId target, Place place, String by, String reason, Instant until, boolean hasMarks) {
+        /** Whether it keeps a loop paused or a workflow disabled. No commit ends that: it may be older than the stop. */
+        public boolean isPause() {
+            return until.equals(NEVER) && !isRemoval();
+        }
+
+        /** Whether it keeps a removed account out of a binding. It lets nobody write there. */
+        boolean isRemoval() {
+            return until.equals(NEVER) && BINDINGS.covers(place.path());
+        }
+
+        public ObjectNode json() {
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put("target", target.value())
+                    .put("path", place.toString())
+                    .put("by", by)
+                    .put("reason", reason)
+                    .put("until", until.toString());
+        }
+
+        private ObjectNode stored() {
+            return json().put("marks", hasMarks);
+        }
+
+        private static Entry of(JsonNode json) {
+            return new Entry(
+                    new TargetId(json.path("target").asText()),
+                    new Place(Path.parse(json.path("path").asText())),
+                    json.path("by").asText(),
+                    json.path("reason").asText(),
+                    Instant.parse(json.path("until").asText()),
+                    json.path("marks").asBoolean());
+        }
+    }
+
+    Overrides(RecordStore store, InstantSource clock) {
+        this.clock = clock;
+        this.timed = timed(store).cached(1);
+        this.stops = new Table<>(store, "git/stops/", Codec.<Entry>json(Entry::stored, (_, json) -> Entry.of(json)))
+                .cached(COUNT_MAX);
+    }
+
+    private static Table<List<Entry>> timed(RecordStore store) {
+        return new Table<>(
+                store,
+                "git/overrides",
+                Codec.json(
+                        all -> JsonNodeFactory.instance
+                                .arrayNode()
+                                .addAll(all.stream().map(Entry::stored).toList()),
+                        (_, json) -> json.valueStream().map(Entry::of).toList()));
+    }
+
+    /** The stored overrides of a target that have no {@linkplain Entry#hasMarks marks}, also those that have expired. */
+    public static List<Entry> withoutMarks(RecordStore store, TargetId target) {
+        return timed(store).get(Table.ONLY).orElse(List.of()).stream()
+                .filter(entry -> entry.target().equals(target) && !entry.hasMarks())
+                .toList();
+    }
+
+    /** Those that have not ended. */
+    public List<Entry> active() {
+        return Stream.concat(timed().stream(), stops.rows().stream().map(Table.Row::value))
+                .toList();
+    }
+
+    /** Those that let people write to a target. */
+    public List<Entry> allowingWrites(TargetId target) {
+        return active().stream()
+                .filter(entry -> entry.target().equals(target) && !entry.isRemoval())
+                .toList();
+    }
+
+    /** Of some overrides, the one that covers a node for the longest time. */
+    public static Optional<Entry> covering(List<Entry> overrides, Path node) {
+        return overrides.stream().filter(entry -> entry.place().covers(node)).max(Comparator.comparing(Entry::until));
+    }
+
+    /** The record that keeps a stop at a place of {@code system}. */
+    public RecordChange beginStop(Place place, String by) {
+        return stops.change(
+                place.toString(),
+                new Entry(
+                        TargetId.SYSTEM,
+                        place,
+                        by,
+                        BINDINGS.covers(place.path())
+                                ? "an account was removed; this holds until a commit changes the place"
+                                : "stopped; this holds until it is ended here",
+                        NEVER,
+                        true));
+    }
+
+    /** Removes the stops at or below places of {@code system}. */
+    public List<RecordChange> endStops(List<Path> changed) {
+        return stops.rows().stream()
+                .filter(row -> changed.stream().anyMatch(row.value().place()::touches))
+                .map(Table.Row::removal)
+                .toList();
+    }
+
+    private List<Entry> timed() {
+        Instant now = clock.instant();
+        return timed.get(Table.ONLY).orElse(List.of()).stream()
+                .filter(entry -> now.isBefore(entry.until()))
+                .toList();
+    }
+
+    /** Begins an override, in place of an earlier one at the same place. */
+    synchronized Entry begin(TargetId target, Place place, String by, String reason, Duration duration) {
+        if (reason.isBlank() || reason.length() > TEXT_MAX || place.toString().length() > TEXT_MAX) {
+            throw new Failure.Malformed(
+                            Path.ROOT,
+                            "an override needs a reason; it and the path have at most " + TEXT_MAX + " characters")
+                    .asException();
+        }
+        if (!duration.isPositive() || duration.compareTo(DURATION_MAX) > 0) {
+            throw new Failure.Malformed(
+                            Path.ROOT, "an override lasts from a second to " + DURATION_MAX.toDays() + " days")
+                    .asException();
+        }
+        List<Entry> next = without(target, place);
+        boolean hasMarks = timed().stream().allMatch(earlier -> earlier.hasMarks() || next.contains(earlier));
+        var entry = new Entry(
+                target, place, by, reason, clock.instant().plus(duration).truncatedTo(ChronoUnit.MILLIS), hasMarks);
+        if (next.size() >= COUNT_MAX) {
+            throw new Failure.FailedPrecondition("there are " + COUNT_MAX + " overrides already").asException();
+        }
+        timed.put(Table.ONLY, Stream.concat(next.stream(), Stream.of(entry)).toList());
+        return entry;
+    }
+
+    synchronized void end(TargetId target, Place place) {
+        List<Entry> next = without(target, place);
+        if (next.size() < timed().size()) {
+            timed.put(Table.ONLY, next);
+        } else if (target.equals(TargetId.SYSTEM)
+                && stops.find(place.toString()).isPresent()) {
+            stops.remove(place.toString());
+        } else {
+            throw new Failure.NotFound("there is no override of " + place + " in target " + target).asException();
+        }
+    }
+
+    private List<Entry> without(TargetId target, Place place) {
+        return timed().stream()
+                .filter(entry ->
+                        !(entry.target().equals(target) && entry.place().equals(place)))
+                .toList();
+    }
+}

@@ -1,0 +1,163 @@
+package dev.trimtab.access.ownership;
+
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.ClaimIndex;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The one place that knows who owns a value: people, Git, the environment, services or loops. Thread-safe. */
+public final class Ownership {
+    /** Whoever may change these settings decides who owns what, and so may override it. */
+    private static final Path SETTINGS = Path.parse("/system/git/repository");
+
+    private final List<OwnerSource> sources = new CopyOnWriteArrayList<>();
+    private final Overrides overrides;
+    private final ClaimIndex claims;
+    private final ReadService reads;
+    private final Authorizer authorizer;
+
+    public Ownership(
+            RecordStore store, ClaimIndex claims, ReadService reads, Authorizer authorizer, InstantSource clock) {
+        this.overrides = new Overrides(store, clock);
+        this.claims = claims;
+        this.reads = reads;
+        this.authorizer = authorizer;
+    }
+
+    /** Called before the first request. */
+    public void add(OwnerSource source) {
+        sources.add(source);
+    }
+
+    /** The check that keeps writers off the values of other owners. */
+    public AdmissionCheck check() {
+        return new OwnershipCheck(new ClaimProtection(claims, authorizer), sources, overrides);
+    }
+
+    public Overrides overrides() {
+        return overrides;
+    }
+
+    /** As {@link ClaimIndex#of}. */
+    public Claims claims(TargetSnapshot snapshot) {
+        return claims.of(snapshot);
+    }
+
+    /** The leaves of a target that get a value from the server if they have none. */
+    public List<Place> allocated(TargetId target) {
+        return sources.stream()
+                .flatMap(source -> source.allocated(target).stream())
+                .toList();
+    }
+
+    /** As {@link OwnerSource#requireNoSecrets}, for all owners. */
+    public void requireNoSecrets(Principal principal, TargetSnapshot target, Set<Path> places) {
+        sources.forEach(source -> source.requireNoSecrets(principal, target, places));
+    }
+
+    public SecretFlows secretFlows(TargetId target) {
+        var all = new SecretFlows();
+        sources.forEach(source -> all.addAll(source.secretFlows(target)));
+        return all;
+    }
+
+    /** Whether the backend decides a leaf, so that another value there is no drift. */
+    public boolean isOfEnvironment(TargetId target, Path leaf) {
+        return byRules(target, leaf).getFirst() == Owner.ENVIRONMENT;
+    }
+
+    /** Who owns the node at a canonical path and what is below it, its own owner first. Fails as {@link #claims} does. */
+    public List<Owner> owners(VisibleTarget target, Path node) {
+        TargetSnapshot snapshot = target.view().snapshot();
+        List<Owner> owners = byRules(snapshot.target(), node);
+        Claims claimed = claims(snapshot);
+        if (claimed.isEmpty()
+                || claimed.within(node)
+                        .noneMatch(claim ->
+                                target.visibility().visible(claim.node().path()))) {
+            return owners;
+        }
+        NodeKey key = NodeKey.of(node);
+        if (claimed.isOfServicesAlone(key) && target.resolve(node).schema().kind() == SchemaNode.Kind.LEAF) {
+            owners.removeIf(Owner::isAuthority);
+        }
+        owners.add(claimed.winner(key) == null ? owners.size() : 0, Owner.SERVICE);
+        return owners;
+    }
+
+    private List<Owner> byRules(TargetId target, Path node) {
+        List<Owner> owners = new ArrayList<>();
+        sources.forEach(source -> owners.addAll(source.owners(target, node)));
+        if (owners.stream().noneMatch(Owner::isAuthority)) {
+            owners.add(Owner.TRIMTAB);
+        }
+        owners.sort(Comparator.comparing(owner -> !owner.isAuthority()));
+        return owners;
+    }
+
+    /** The owners of a target's values, as far as somebody may see them. */
+    public OwnersView view(Principal reader, TargetId target) {
+        VisibleTarget visible = reads.read(reader, Action.READ, target);
+        var services = new ServiceShares(
+                visible, claims(visible.view().snapshot()), instance -> instance.isVisibleTo(reader, authorizer));
+        return new OwnersView(reader, visible, services, sources, overrides);
+    }
+
+    /** Lets people write what Git and services own at a path, for a time. */
+    public Overrides.Entry override(Principal principal, TargetId target, Path path, String reason, Duration duration) {
+        TargetSnapshot snapshot =
+                reads.read(principal, Action.READ, target).view().snapshot();
+        Place place = overridable(principal, snapshot, path);
+        if (!byRules(target, place.path()).contains(Owner.GIT)
+                && claims(snapshot)
+                        .within(Path.ROOT)
+                        .noneMatch(claim -> place.covers(claim.node().path()))) {
+            throw new Failure.FailedPrecondition(
+                            "Git owns nothing at " + path + " of target " + target + ", and no service does")
+                    .asException();
+        }
+        return overrides.begin(target, place, principal.subject(), reason, duration);
+    }
+
+    public void endOverride(Principal principal, TargetId target, Path path) {
+        TargetSnapshot snapshot =
+                reads.read(principal, Action.READ, target).view().snapshot();
+        overrides.end(target, overridable(principal, snapshot, path));
+    }
+
+    private Place overridable(Principal principal, TargetSnapshot snapshot, Path path) {
+        requireAdministrator(principal, "override the owner of a value");
+        if (path.hasWildcard() || snapshot.model().root().descendant(path).isEmpty()) {
+            throw new Failure.UnknownNode(
+                            path, "the model has no node " + path + "; leave out the keys to name all entries")
+                    .asException();
+        }
+        return new Place(snapshot.canonical(path));
+    }
+
+    /** Refuses whoever may not change who owns what. */
+    public void requireAdministrator(Principal principal, String what) {
+        if (!authorizer.decide(principal, Action.ADMIN, TargetId.SYSTEM).isEverything()
+                || !authorizer.decide(principal, Action.WRITE, TargetId.SYSTEM).allows(SETTINGS)) {
+            throw new Failure.Denied(principal.subject() + " may not " + what).asException();
+        }
+    }
+}

@@ -1,0 +1,331 @@
+package dev.trimtab.access.oidc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import dev.trimtab.access.identity.CredentialVerifier;
+import dev.trimtab.access.identity.Credentials;
+import dev.trimtab.access.identity.Identity;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ProviderTokensTest {
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final AtomicReference<Instant> now = new AtomicReference<>(START);
+    private final TestProvider provider;
+    private final CredentialVerifier tokens;
+
+    ProviderTokensTest() throws Exception {
+        provider = new TestProvider(START);
+        tokens = open(provider.issuer());
+    }
+
+    private CredentialVerifier open(String issuer) {
+        return connect(issuer).verifiers().getLast();
+    }
+
+    private final ConfigStore store = ConfigStore.inMemory();
+
+    private OpenIdConnect connect(String issuer) {
+        var settings = new OidcSettings(
+                URI.create(issuer),
+                "trimtab",
+                "trimtab",
+                Optional.empty(),
+                "groups",
+                "preferred_username",
+                Optional.empty(),
+                List.of("openid", "groups", "offline_access"));
+        return OpenIdConnect.connect(settings, now::get).on(store);
+    }
+
+    @AfterEach
+    void stop() {
+        provider.close();
+    }
+
+    private Identity identity(String token) {
+        return tokens.verify(new Credentials.Bearer(token)).orElseThrow();
+    }
+
+    private Failure refusal(String token) {
+        var thrown = catchThrowableOfType(FailureException.class, () -> identity(token));
+        assertThat(thrown).isNotNull();
+        return thrown.failure();
+    }
+
+    private void advance(Duration time) {
+        now.updateAndGet(instant -> instant.plus(time));
+    }
+
+    @Test
+    void tokenStandsForItsUserWithTheGroupsUntilItExpires() {
+        Identity olga = identity(provider.token());
+
+        assertThat(olga.principal()).isEqualTo(new Principal("olga", Set.of("operator"), "oidc"));
+        advance(Duration.ofMinutes(5));
+        assertThat(identity(provider.token())).as("within the skew of clocks").isEqualTo(olga);
+        advance(Duration.ofSeconds(30));
+        assertThat(refusal(provider.token())).isInstanceOf(Failure.Unauthenticated.class);
+    }
+
+    @Test
+    void groupsCanBeOneNameOrPathsAndAreNotConfusedWithGroupsBelowOthers() {
+        String one = provider.token(claims -> claims.claim("groups", "reader"));
+        String paths = provider.token(claims -> claims.claim("groups", List.of("/operator", "/acme/administrator")));
+        String none = provider.token(claims -> claims.claim("groups", null));
+
+        assertThat(identity(one).principal().groups()).containsExactly("reader");
+        assertThat(identity(paths).principal().groups()).containsOnly("operator", "/acme/administrator");
+        assertThat(identity(none).principal().groups()).isEmpty();
+    }
+
+    @Test
+    void tokensThatAreNotOfTheProviderOrNotForThisServerAreRefused() {
+        List<String> wrong = List.of(
+                provider.token(claims -> claims.issuer("https://other.example.org")),
+                provider.token(claims -> claims.audience("other")),
+                provider.token(claims -> claims.expirationTime(Date.from(START.minusSeconds(31)))),
+                provider.token(claims -> claims.expirationTime(null)),
+                provider.token(claims -> claims.notBeforeTime(Date.from(START.plusSeconds(60)))),
+                provider.token(claims -> claims.claim("at_hash", "of an ID token")),
+                provider.token(claims -> claims.claim("preferred_username", "two\nlines")),
+                provider.token(claims -> claims.claim("groups", List.of(1))),
+                provider.token(claims -> claims.claim("aud", null)),
+                provider.forged(),
+                provider.ofUnknownKey(),
+                provider.signedWithPublicKeyAsSecret(),
+                provider.unsigned(),
+                provider.token() + "x",
+                "x".repeat(20_000),
+                "a.b.c",
+                "");
+
+        assertThat(wrong).allSatisfy(token -> assertThat(refusal(token)).isInstanceOf(Failure.Unauthenticated.class));
+    }
+
+    @Test
+    void tokenOfANewKeyIsAcceptedAtOnceAndUnknownKeysAreAskedForAtABoundedRate() {
+        identity(provider.token());
+        provider.changeKey();
+        advance(Provider.PAUSE);
+
+        identity(provider.token());
+        for (int i = 0; i < 20; i++) {
+            refusal(provider.ofUnknownKey());
+        }
+
+        assertThat(provider.questions()).isEqualTo(2);
+    }
+
+    @Test
+    void whoseKeyIsKnownSignsInWhileTheProviderIsDownForLessThanADay() {
+        provider.goDown();
+        advance(Provider.FRESH.plusSeconds(1));
+
+        String later = provider.token(claims -> claims.expirationTime(Date.from(START.plus(Duration.ofDays(2)))));
+        assertThat(identity(later).principal().subject()).isEqualTo("olga");
+        assertThat(refusal(provider.ofUnknownKey())).isInstanceOf(Failure.Unavailable.class);
+
+        advance(Provider.KEPT);
+        String last = provider.token(claims -> claims.expirationTime(Date.from(START.plus(Duration.ofDays(3)))));
+        assertThat(refusal(last)).isInstanceOf(Failure.Unavailable.class);
+    }
+
+    @Test
+    void keyThatTheProviderHasWithdrawnIsForgotten() {
+        String first = provider.token(claims -> claims.expirationTime(Date.from(START.plusSeconds(3600))));
+        String second = provider.token(claims ->
+                claims.expirationTime(Date.from(START.plusSeconds(3600))).claim("groups", null));
+        identity(first);
+        provider.changeKey();
+        advance(Provider.FRESH.plusSeconds(1));
+
+        identity(provider.token(claims -> claims.expirationTime(Date.from(START.plusSeconds(3600)))));
+
+        assertThat(refusal(second)).isInstanceOf(Failure.Unauthenticated.class);
+    }
+
+    @Test
+    void providerThatWasDownAtTheStartIsAskedWhenSomebodySignsIn() throws Exception {
+        provider.goDown();
+        CredentialVerifier late = open(provider.issuer());
+        provider.comeBack();
+        advance(Provider.PAUSE);
+
+        assertThat(late.verify(new Credentials.Bearer(provider.token()))
+                        .orElseThrow()
+                        .principal()
+                        .subject())
+                .isEqualTo("olga");
+    }
+
+    @Test
+    void anotherIssuerStopsTheStartWithOneSentence() {
+        assertThatThrownBy(() -> open(provider.issuer() + "/"))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessage("setting oidc-issuer is " + provider.issuer() + "/, but the provider there calls itself "
+                        + provider.issuer());
+    }
+
+    @Test
+    void realmThatTheProviderDoesNotHaveStopsTheStartButThePageOfAProxyDoesNot() {
+        assertThatThrownBy(() -> open(provider.issuer() + "/realms/trimtap"))
+                .hasMessageContaining("trimtap, but the provider there does not know it");
+        assertThat(open(provider.issuer() + "/no-route")).isNotNull();
+    }
+
+    @Test
+    void sessionOutlastsAnOutageBehindAProxyAndEndsWhenTheProviderSaysSo() {
+        OpenIdConnect oidc = connect(provider.issuer());
+        CredentialVerifier sessions = oidc.verifiers().getFirst();
+        var session = new Credentials.Bearer(
+                oidc.signIns().finishOnOtherDevice("long", "").session().orElseThrow());
+
+        advance(Duration.ofMinutes(10));
+        for (int status : List.of(502, 404, 403, 400, 302)) {
+            for (String page : List.of("<html>no route</html>", "{'error': 'Not Found'}")) {
+                provider.answerRequestsForTokensWith(status, page);
+                advance(Duration.ofMinutes(1));
+                assertThat(sessions.verify(session)).as("%d %s", status, page).isPresent();
+            }
+        }
+
+        advance(Duration.ofMinutes(30));
+        assertThatThrownBy(() -> sessions.verify(session)).hasMessageContaining("the identity provider");
+
+        provider.answerRequestsForTokensWith(400, "{'error': 'invalid_grant'}");
+        assertThatThrownBy(() -> sessions.verify(session)).hasMessageContaining("the session has ended");
+    }
+
+    @Test
+    void sessionOutlivesTheServicesThatBeganItAndSoDoesItsEnd() {
+        provider.issue("opaque", provider.idToken(claims -> claims));
+        String text = connect(provider.issuer())
+                .signIns()
+                .finishOnOtherDevice("long", "")
+                .session()
+                .orElseThrow();
+        var session = new Credentials.Bearer(text);
+
+        OpenIdConnect next = connect(provider.issuer());
+        assertThat(next.verifiers().getFirst().verify(session).orElseThrow().principal())
+                .isEqualTo(new Principal("olga", Set.of("operator"), "oidc"));
+        assertThat(store.records("provider-sessions/"))
+                .singleElement()
+                .satisfies(record -> assertThat(record.key()).doesNotContain(text));
+
+        next.signIns().end(text, URI.create("https://trimtab.example/"));
+        assertThatThrownBy(
+                        () -> connect(provider.issuer()).verifiers().getFirst().verify(session))
+                .hasMessageContaining("the session has ended");
+    }
+
+    /** Signs in on another device, and tells who has the session whenever it is asked. */
+    private Supplier<Principal> signIn() {
+        OpenIdConnect oidc = connect(provider.issuer());
+        var session = new Credentials.Bearer(
+                oidc.signIns().finishOnOtherDevice("long", "").session().orElseThrow());
+        return () -> oidc.verifiers().getFirst().verify(session).orElseThrow().principal();
+    }
+
+    private static JWTClaimsSet.Builder forADay(JWTClaimsSet.Builder claims) {
+        return claims.expirationTime(Date.from(START.plus(Duration.ofDays(1))));
+    }
+
+    @Test
+    void sessionIsOfWhomTheIdTokenNamesAlsoIfTheAccessTokenIsOpaque() {
+        provider.issue("opaque", provider.idToken(claims -> claims));
+        Supplier<Principal> session = signIn();
+        assertThat(session.get()).isEqualTo(new Principal("olga", Set.of("operator"), "oidc"));
+
+        provider.issue("opaque", provider.idToken(claims -> forADay(claims).claim("groups", "reader")));
+        advance(Duration.ofMinutes(6));
+        assertThat(session.get().groups()).containsExactly("reader");
+
+        provider.issue("opaque", "");
+        advance(Duration.ofMinutes(6));
+        assertThat(session.get().groups())
+                .as("a refresh need not give an ID token")
+                .containsExactly("reader");
+
+        provider.issue("opaque", provider.idToken(claims -> forADay(claims).subject("another")));
+        advance(Duration.ofMinutes(6));
+        assertThatThrownBy(session::get).hasMessageContaining("the session has ended");
+    }
+
+    /** Dex makes its access tokens as it makes ID tokens, with an at_hash. */
+    @Test
+    void providerWhoseAccessTokensAreIdTokensSignsPeopleInAndItsTokensOpenNothing() {
+        String access = provider.idToken(claims -> claims.claim("at_hash", "first"));
+        provider.issue(access, provider.idToken(claims -> claims.claim("at_hash", "second")));
+
+        assertThat(signIn().get().groups()).containsExactly("operator");
+        assertThat(refusal(access).message()).contains("ID token");
+    }
+
+    @Test
+    void groupsThatOnlyTheAccessTokenHasCount() {
+        provider.issue(provider.token(), provider.idToken(claims -> claims.claim("groups", null)));
+        assertThat(signIn().get().groups()).containsExactly("operator");
+
+        provider.issue(provider.forged(), provider.idToken(claims -> claims.claim("groups", null)));
+        assertThat(signIn().get().groups()).isEmpty();
+    }
+
+    @Test
+    void nobodySignsInWithoutAGoodIdToken() {
+        for (String wrong : List.of(
+                "",
+                provider.forged(),
+                provider.unsigned(),
+                provider.idToken(claims -> claims.audience("other")),
+                provider.idToken(claims -> claims.claim("azp", "other")))) {
+            provider.issue(provider.token(), wrong);
+            assertThatThrownBy(this::signIn).hasMessageContaining("refuses the sign-in");
+        }
+    }
+
+    @Test
+    void idTokenIsNoBearerTokenAlsoWithoutAtHash() {
+        assertThat(List.of(
+                        provider.idToken(claims -> claims),
+                        provider.idToken(claims -> claims.claim("nonce", "n")),
+                        provider.token(claims -> claims.claim("typ", "ID")),
+                        provider.token(claims -> claims.claim("token_use", "id"))))
+                .allSatisfy(token -> assertThat(refusal(token).message()).contains("ID token"));
+        assertThat(identity(provider.idToken(claims -> claims.claim("typ", "Bearer")))
+                        .principal()
+                        .subject())
+                .isEqualTo("olga");
+    }
+
+    @Test
+    void scopesAreThoseOfTheSettings() {
+        SignIns signIns = connect(provider.issuer()).signIns();
+
+        signIns.beginOnOtherDevice("");
+
+        assertThat(provider.deviceRequest()).contains("scope=openid+groups+offline_access");
+        assertThat(signIns.begin(URI.create("http://127.0.0.1/back"), "/")
+                        .provider()
+                        .toString())
+                .containsPattern("scope=openid(\\+|%20)groups");
+    }
+}

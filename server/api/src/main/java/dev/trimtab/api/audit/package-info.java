@@ -1,5 +1,0 @@
-/** The audit record on disk: who did or tried what, from where, and what became of it. For operators: docs/how-to/audit.md. */
-@NullMarked
-package dev.trimtab.api.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What nodes say of themselves, and what follows for their cluster. Values only. */
-@NullMarked
-package dev.trimtab.api.cluster.status;
-
-import org.jspecify.annotations.NullMarked;

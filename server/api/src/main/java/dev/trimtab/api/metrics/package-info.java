@@ -1,5 +1,0 @@
-/** What Prometheus scrapes. */
-@NullMarked
-package dev.trimtab.api.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Traces for a collector, and the same stages as the timeline of each transaction. */
-@NullMarked
-package dev.trimtab.api.trace;
-
-import org.jspecify.annotations.NullMarked;

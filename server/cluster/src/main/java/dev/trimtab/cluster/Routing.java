@@ -1,0 +1,95 @@
+package dev.trimtab.cluster;
+
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.store.node.NodeAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/** Where this node's requests go now: to its own services, to the leader, or nowhere yet. Thread-safe. */
+public final class Routing {
+    private final Duration waitMax;
+
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile Route route = new None();
+    private volatile boolean isReady;
+
+    /** Where requests go. */
+    public sealed interface Route {}
+
+    /** This node leads, and its services run. */
+    public record Local() implements Route {}
+
+    public record Remote(NodeAddress leader) implements Route {}
+
+    /** No leader is known, or this one is still starting its services. */
+    public record None() implements Route {}
+
+    /** A request waits for a leader at most {@code waitMax}. */
+    public Routing(Duration waitMax) {
+        this.waitMax = waitMax;
+    }
+
+    public Route current() {
+        return route;
+    }
+
+    /** Whether this node is a member, knows the leader, and has applied the log. */
+    public boolean isReady() {
+        return isReady;
+    }
+
+    /** Until when a request that arrives now waits for a leader, as of {@link System#nanoTime}. */
+    public long deadline() {
+        return System.nanoTime() + waitMax.toNanos();
+    }
+
+    /**
+     * Waits until there is a leader.
+     *
+     * @param isForwarded whether another node has forwarded the request; it is not forwarded again
+     * @return {@link None} if there is no way for the request
+     */
+    public Route await(long deadline, boolean isForwarded) {
+        Route found = route instanceof None ? awaitLeader(deadline) : route;
+        return isForwarded && found instanceof Remote ? new None() : found;
+    }
+
+    private synchronized Route awaitLeader(long deadline) {
+        try {
+            while (route instanceof None && deadline - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return route;
+    }
+
+    public void set(Route next, boolean ready) {
+        isReady = ready;
+        if (!next.equals(route)) {
+            synchronized (this) {
+                route = next;
+                notifyAll();
+            }
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    /** Calls {@code listener} after each change of the route. It must return quickly. */
+    public void onChange(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /** Of a request that no leader has got. */
+    public Failure noLeader() {
+        return new Failure.Unavailable("the leader of the cluster", Duration.ofSeconds(1));
+    }
+
+    /** Of a change that the leader may have got, and has not answered. */
+    public Failure noAnswer() {
+        return new Failure.OutcomeUnknown();
+    }
+}

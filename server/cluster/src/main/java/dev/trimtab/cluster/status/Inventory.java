@@ -1,0 +1,19 @@
+package dev.trimtab.cluster.status;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node has on its own disk, its clock and its heap.
+ *
+ * @param timeMillis its clock when it answered
+ * @param files {@code plugin NAME}, {@code credentials NAME} and {@code credentials NAME/FILE}; null if there are too many to compare
+ * @param heapBytes the most that its heap can hold
+ * @param warnings what it knows by itself, as sentences
+ */
+public record Inventory(
+        long timeMillis,
+        @Nullable List<String> files,
+        List<CertificateEnd> certificates,
+        long heapBytes,
+        List<String> warnings) {}

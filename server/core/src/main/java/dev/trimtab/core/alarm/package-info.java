@@ -1,5 +1,0 @@
-/** The port through which features raise and clear alarms. */
-@NullMarked
-package dev.trimtab.core.alarm;
-
-import org.jspecify.annotations.NullMarked;

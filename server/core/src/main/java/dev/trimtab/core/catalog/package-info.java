@@ -1,5 +1,0 @@
-/** Reads targets, models and roles out of the configuration of the target {@code system}. */
-@NullMarked
-package dev.trimtab.core.catalog;
-
-import org.jspecify.annotations.NullMarked;

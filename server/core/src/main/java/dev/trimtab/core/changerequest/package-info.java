@@ -1,5 +1,0 @@
-/** Change requests: change sets that wait for reviewers. See ADR 88. */
-@NullMarked
-package dev.trimtab.core.changerequest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package dev.trimtab.core.checkpoint;
-
-/** An idempotency key, whose it is, what it stands for, and the transaction that it led to. */
-public record UsedKey(String principal, String text, String digest, long transaction) {}

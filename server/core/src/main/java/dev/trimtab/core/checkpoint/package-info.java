@@ -1,5 +1,0 @@
-/** The configurations as they are saved now and then, so that a start need not replay the whole log. */
-@NullMarked
-package dev.trimtab.core.checkpoint;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Background work: controllers, their supervisor, and durable readers of the log. */
-@NullMarked
-package dev.trimtab.core.controller;
-
-import org.jspecify.annotations.NullMarked;

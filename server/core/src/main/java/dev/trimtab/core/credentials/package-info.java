@@ -1,5 +1,0 @@
-/** Credentials in the store: where they are found, what may be written, and what is told of them. Source: ADR 97. */
-@NullMarked
-package dev.trimtab.core.credentials;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The encryption of everything that a server keeps on disk, with one key that lies elsewhere. */
-@NullMarked
-package dev.trimtab.core.encryption;
-
-import org.jspecify.annotations.NullMarked;

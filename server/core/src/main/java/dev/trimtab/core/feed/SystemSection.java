@@ -1,0 +1,68 @@
+package dev.trimtab.core.feed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
+
+/** One container below {@code /system}, parsed again only when it has changed. Thread-safe. */
+public final class SystemSection<T> {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(false, true, Content.CONFIG, 0);
+
+    private final Instance place;
+    private final Function<JsonNode, T> parser;
+    private volatile Parsed<T> last;
+
+    private record Parsed<T>(@Nullable NormalizedNode node, T value) {}
+
+    /** @param parser gets plain JSON with defaults; a missing node if nothing is configured */
+    public SystemSection(LoadedModel system, String name, Function<JsonNode, T> parser) {
+        this.place = PathResolver.resolve(system, Path.ROOT.child("system").child(name));
+        this.parser = parser;
+        this.last = new Parsed<>(null, parser.apply(MissingNode.getInstance()));
+    }
+
+    /** As it is committed. */
+    public T in(Targets targets) {
+        return in(targets.require(TargetId.SYSTEM)
+                .snapshot()
+                .read(YangInstanceIdentifier.of())
+                .orElse(null));
+    }
+
+    /** As it is in a configuration of {@code system}; null for an empty one. */
+    @SuppressWarnings("ReferenceEquality") // trees share what a change has not touched
+    public T in(@Nullable NormalizedNode root) {
+        NormalizedNode node =
+                NormalizedNodes.findNode(root, place.id().getPathArguments()).orElse(null);
+        Parsed<T> known = last;
+        if (known.node() != node) {
+            known = new Parsed<>(node, parser.apply(node == null ? MissingNode.getInstance() : json(node)));
+            last = known;
+        }
+        return known.value();
+    }
+
+    private JsonNode json(NormalizedNode node) {
+        try {
+            return JSON.readTree(JsonWriter.write(place.schema(), node, WITH_DEFAULTS, Visibility.ALL));
+        } catch (IOException e) {
+            throw new UncheckedIOException("our own JSON cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.trimtab.core.feed;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
+
+/** One target's intended configuration and operational state at one moment; immutable. */
+public final class TargetView {
+    private final TargetSnapshot intended;
+    private final @Nullable OperationalSnapshot operational;
+
+    /** What the target, or the server about it, reports; and when it last changed. */
+    record OperationalSnapshot(Tree tree, Instant time) {}
+
+    /** An immutable tree. Two are never equal, so that comparing views costs nothing. */
+    @FunctionalInterface
+    interface Tree {
+        Optional<NormalizedNode> readNode(YangInstanceIdentifier id);
+    }
+
+    TargetView(TargetSnapshot intended, @Nullable OperationalSnapshot operational) {
+        this.intended = intended;
+        this.operational = operational;
+    }
+
+    /** A configuration alone, without anything that was reported. */
+    public static TargetView of(TargetSnapshot configuration) {
+        return new TargetView(configuration, null);
+    }
+
+    /** The same target with another configuration, and what it reports if that is of the same model. */
+    public TargetView with(TargetSnapshot configuration) {
+        return new TargetView(configuration, model().equals(configuration.model()) ? operational : null);
+    }
+
+    @Nullable
+    OperationalSnapshot operational() {
+        return operational;
+    }
+
+    public TargetSnapshot snapshot() {
+        return intended;
+    }
+
+    public LoadedModel model() {
+        return intended.model();
+    }
+
+    /** When the newest of the trees changed. */
+    public Instant time() {
+        return operational == null || operational.time().isBefore(intended.time())
+                ? intended.time()
+                : operational.time();
+    }
+
+    /** The node at {@code id} in the tree that holds {@code content}; keys of lists are in each. */
+    public Optional<NormalizedNode> read(YangInstanceIdentifier id, Content content) {
+        if (content == Content.CONFIG) {
+            return intended.read(id);
+        }
+        if (operational == null) {
+            return content == Content.STATE ? Optional.empty() : intended.read(id);
+        }
+        Optional<NormalizedNode> state = operational.tree().readNode(id);
+        if (content == Content.STATE) {
+            return state;
+        }
+        Optional<NormalizedNode> config = intended.read(id);
+        return config.isPresent() && state.isPresent()
+                ? Optional.of(BothTrees.merge(config.get(), state.get()))
+                : config.or(() -> state);
+    }
+
+    /**
+     * A root in which everything at and below {@code id} is as {@link #read} shows it. What is beside the way to it may be left out, so that
+     * a look at one node costs nothing for the others.
+     */
+    public NormalizedNode around(YangInstanceIdentifier id, Content content) {
+        YangInstanceIdentifier root = YangInstanceIdentifier.of();
+        if (content == Content.ALL && operational != null) {
+            Optional<NormalizedNode> state = operational.tree().readNode(root);
+            if (state.isPresent()) {
+                return BothTrees.around(intended.read(root).orElseThrow(), state.get(), id.getPathArguments());
+            }
+        }
+        return read(root, content).orElseGet(this::empty);
+    }
+
+    private NormalizedNode empty() {
+        return ImmutableNodes.newContainerBuilder()
+                .withNodeIdentifier(model().root().id())
+                .build();
+    }
+
+    /** The same configuration, with what the target's backend reports now; null for nothing. */
+    TargetView reporting(@Nullable OperationalSnapshot reported) {
+        return new TargetView(intended, reported);
+    }
+
+    /** When the backend reported last; empty while nothing is known from it. */
+    public Optional<Instant> reported() {
+        return Optional.ofNullable(operational).map(OperationalSnapshot::time);
+    }
+
+    /** What is reported otherwise than in {@code seen}, an earlier view of the same target; empty if nothing is. */
+    public Optional<Change> reportedSince(TargetView seen) {
+        if (Objects.equals(operational, seen.operational)) {
+            return Optional.empty();
+        }
+        NormalizedNode before =
+                model().equals(seen.model()) ? seen.state() : empty(); // the feed tells of another model
+        List<Edit> edits = TreeEdits.edits(model(), before, state());
+        Instant time = operational == null ? time() : operational.time();
+        return edits.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Change(0, intended.target(), Change.Tree.OPERATIONAL, 0, time, edits, seen, this));
+    }
+
+    private NormalizedNode state() {
+        return read(YangInstanceIdentifier.of(), Content.STATE).orElseGet(this::empty);
+    }
+}

@@ -1,5 +1,0 @@
-/** Committed transactions: how the log stores them, and who may see what of them. */
-@NullMarked
-package dev.trimtab.core.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package dev.trimtab.core.log;
+
+import dev.trimtab.model.TargetId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * A transaction as it is handed to the log. One without bases is no transaction and changes records only.
+ *
+ * @param id its own, which no other append has; later ones that build on it name it
+ * @param bases the targets it changes, each with the state it was validated on; each gets its next revision
+ * @param reads further targets that it depends on and does not change, each with the state that it saw
+ * @param payload what it changes; opaque to the store and not to be modified by anybody
+ * @param records changed with it, all or none of it; each key once
+ */
+@SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
+public record Append(
+        UUID id, Map<TargetId, Base> bases, Map<TargetId, Base> reads, byte[] payload, List<RecordChange> records) {
+    public Append {
+        bases = Collections.unmodifiableMap(new TreeMap<>(bases));
+        reads = Collections.unmodifiableMap(new TreeMap<>(reads));
+        records = List.copyOf(records);
+    }
+
+    /** One that changes no record. */
+    public Append(UUID id, Map<TargetId, Base> bases, Map<TargetId, Base> reads, byte[] payload) {
+        this(id, bases, reads, payload, List.of());
+    }
+
+    /** One that changes records only. */
+    public static Append ofRecords(List<RecordChange> records) {
+        return new Append(Base.UNKNOWN, Map.of(), Map.of(), new byte[0], records);
+    }
+}

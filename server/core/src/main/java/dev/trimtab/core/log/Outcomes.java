@@ -1,0 +1,142 @@
+package dev.trimtab.core.log;
+
+import dev.trimtab.core.log.TargetResult.Status;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What became of transactions at the backends of their targets. Thread-safe. */
+public final class Outcomes {
+    private final ResultStore store;
+    private final Function<TargetId, Set<String>> backends;
+
+    /** @param backends the names of the backends that a target has at present */
+    public Outcomes(ResultStore store, Function<TargetId, Set<String>> backends) {
+        this.store = store;
+        this.backends = backends;
+    }
+
+    /**
+     * One result for each target: a refusal as soon as one of its backends has refused, and otherwise the worst answer once all have
+     * answered.
+     *
+     * @param revisions the targets asked for, each with the revision that the transaction led to
+     */
+    public List<TargetResult> of(long index, Map<TargetId, Revision> revisions) {
+        List<TargetResult> noted = store.results(index);
+        List<TargetResult> results = new ArrayList<>();
+        new TreeMap<>(revisions)
+                .forEach((target, revision) ->
+                        worst(answers(index, target, revision, noted).values()).ifPresent(results::add));
+        return results;
+    }
+
+    /** What each backend of one target has answered, by the backends' names. */
+    public SortedMap<String, Optional<TargetResult>> ofBackends(long index, TargetId target, Revision revision) {
+        return answers(index, target, revision, store.results(index));
+    }
+
+    /** How far a transaction has come at the systems behind a target's adapters, such as "3 of 10 clusters"; empty if none says. */
+    public String progress(long index, TargetId target) {
+        return store.results(index).stream()
+                .filter(result -> result.target().equals(target) && result.status() == Status.PENDING)
+                .map(TargetResult::message)
+                .collect(Collectors.joining("; "));
+    }
+
+    private SortedMap<String, Optional<TargetResult>> answers(
+            long index, TargetId target, Revision revision, List<TargetResult> noted) {
+        Map<String, TargetResult> ofTarget = new HashMap<>();
+        noted.stream()
+                .filter(result -> result.target().equals(target))
+                .forEach(result -> ofTarget.put(result.backend().name(), result));
+        Set<String> names = backends.apply(target);
+        if (names.isEmpty()) { // what former backends answered stays in the history
+            names = ofTarget.isEmpty() ? Set.of(BackendId.DEFAULT) : ofTarget.keySet();
+        }
+        SortedMap<String, Optional<TargetResult>> answers = new TreeMap<>();
+        for (String name : names) {
+            TargetResult own = ofTarget.get(name);
+            answers.put(
+                    name,
+                    store.applied(new BackendId(target, name))
+                            .filter(newest -> newest.revision().compareTo(revision) >= 0)
+                            .map(newest -> overtaken(index, revision, newest, own))
+                            .or(() -> Optional.ofNullable(own))
+                            .filter(result -> result.status() != Status.PENDING));
+        }
+        return answers;
+    }
+
+    private static Optional<TargetResult> worst(Collection<Optional<TargetResult>> answers) {
+        if (answers.size() == 1) {
+            return answers.iterator().next();
+        }
+        List<TargetResult> given = answers.stream().flatMap(Optional::stream).toList();
+        List<TargetResult> refusals =
+                given.stream().filter(TargetResult::wasRefused).toList();
+        if (refusals.isEmpty() && given.size() < answers.size()) {
+            return Optional.empty();
+        }
+        List<TargetResult> deciding = refusals.isEmpty() ? given : refusals;
+        String messages = deciding.stream()
+                .filter(result -> !result.message().isEmpty())
+                .map(result -> result.backend().name() + ": " + result.message())
+                .collect(Collectors.joining("; "));
+        return deciding.stream()
+                .max(Comparator.comparingInt(Outcomes::severity).thenComparing(TargetResult::time))
+                // A message would make a refusal of a result that is only superseded.
+                .map(worst ->
+                        worst.status() == Status.SUPERSEDED && refusals.isEmpty() ? worst : worst.saying(messages));
+    }
+
+    private static int severity(TargetResult result) {
+        return switch (result.status()) {
+            case APPLIED -> 0;
+            case NOT_VERIFIED -> 1;
+            case SUPERSEDED, PENDING -> 2;
+            case REFUSED -> 3;
+        };
+    }
+
+    /** A transaction whose target has come to the revision that {@code newest} confirms, or was past it before. */
+    private static TargetResult overtaken(
+            long index, Revision revision, TargetResult newest, @Nullable TargetResult noted) {
+        if (noted != null && noted.isIsolated()) {
+            return noted;
+        }
+        Skipped skipped = newest.skipped();
+        String refusal = "the backend took a later transaction, with what is left of this one; it had refused this one";
+        String message = "";
+        long undoneBy = noted == null ? 0 : noted.undoneBy();
+        if (noted != null && noted.status() == Status.REFUSED && newest.index() > index) {
+            message = undoneBy > 0 && !noted.message().isEmpty() ? noted.message() : refusal + ": " + noted.message();
+        } else if (skipped.refused().contains(revision.value())) {
+            message = refusal;
+        }
+        boolean isApplied = message.isEmpty() && !skipped.all().contains(revision.value());
+        if (isApplied && noted != null && noted.status() == Status.APPLIED) {
+            message = noted.message();
+        }
+        return new TargetResult(
+                        newest.backend(),
+                        index,
+                        revision,
+                        isApplied ? Status.APPLIED : Status.SUPERSEDED,
+                        newest.time(),
+                        message)
+                .undoneBy(undoneBy);
+    }
+}

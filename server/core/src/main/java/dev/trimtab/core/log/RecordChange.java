@@ -1,0 +1,26 @@
+package dev.trimtab.core.log;
+
+import java.util.Optional;
+
+/**
+ * A change of one {@link StoredRecord}, made only if nobody else has changed it.
+ *
+ * @param base the version that it replaces; {@link #ABSENT} where there must be no such record
+ * @param value empty to remove the record
+ */
+public record RecordChange(String key, long base, Optional<byte[]> value) {
+    /** The version of a record that does not exist. */
+    public static final long ABSENT = 0;
+
+    public static RecordChange create(String key, byte[] value) {
+        return new RecordChange(key, ABSENT, Optional.of(value));
+    }
+
+    public static RecordChange replace(StoredRecord present, byte[] value) {
+        return new RecordChange(present.key(), present.version(), Optional.of(value));
+    }
+
+    public static RecordChange remove(StoredRecord present) {
+        return new RecordChange(present.key(), present.version(), Optional.empty());
+    }
+}

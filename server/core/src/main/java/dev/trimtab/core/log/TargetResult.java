@@ -1,0 +1,110 @@
+package dev.trimtab.core.log;
+
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * What one backend answered to one transaction.
+ *
+ * @param index the transaction
+ * @param revision the target's revision that was sent
+ * @param time when the answer came
+ * @param message the backend's reason for a refusal, or what is not in effect of a confirmed change; at most 1,000 characters
+ * @param skipped of a confirmation: the earlier revisions that it does not answer for
+ * @param undoneBy of a refusal: the transaction that has undone the refused one; 0 if none has
+ * @param isIsolated it answers for this transaction alone, whatever the backend has confirmed before or since
+ */
+public record TargetResult(
+        BackendId backend,
+        long index,
+        Revision revision,
+        Status status,
+        Instant time,
+        String message,
+        Skipped skipped,
+        long undoneBy,
+        boolean isIsolated) {
+    /** Kept of each backend and each status. For the others the newest confirmation answers, with what it has {@link Skipped}. */
+    public static final int KEPT = 64;
+
+    /** Kept of each backend, in place of {@link #KEPT}. */
+    public static final int PENDING_KEPT = 1000;
+
+    private static final int MESSAGE_MAX = 1000;
+
+    /** How far the transaction came at the target. */
+    public enum Status {
+        /** The backend confirmed it. */
+        APPLIED,
+        /** The backend refused it for a reason that trying again does not mend. */
+        REFUSED,
+        /**
+         * The backend has a later transaction, and is not known to have had this one. It was overwritten while it waited; or refused,
+         * which the message says then; or the server cannot tell.
+         */
+        SUPERSEDED,
+        /** An adapter has it, and its systems do not have it yet. It is no answer: {@link Outcomes#of} leaves it out. */
+        PENDING,
+        /** An adapter has handed it on, and cannot read whether it is in effect. */
+        NOT_VERIFIED;
+
+        /** As the API writes it. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    public TargetResult {
+        if (message.length() > MESSAGE_MAX) {
+            message = message.substring(0, MESSAGE_MAX);
+        }
+    }
+
+    /** A result that skips nothing. */
+    public TargetResult(BackendId backend, long index, Revision revision, Status status, Instant time, String message) {
+        this(backend, index, revision, status, time, message, Skipped.NONE, 0, false);
+    }
+
+    /** The same of a target's default backend. */
+    public TargetResult(TargetId target, long index, Revision revision, Status status, Instant time, String message) {
+        this(BackendId.of(target), index, revision, status, time, message);
+    }
+
+    public TargetId target() {
+        return backend.target();
+    }
+
+    /** The same result with other revisions that it does not answer for. */
+    public TargetResult skipping(Skipped revisions) {
+        return new TargetResult(backend, index, revision, status, time, message, revisions, undoneBy, isIsolated);
+    }
+
+    /** The same result of a transaction that another one has undone. */
+    public TargetResult undoneBy(long transaction) {
+        return new TargetResult(backend, index, revision, status, time, message, skipped, transaction, isIsolated);
+    }
+
+    /** The same result, for this transaction alone. */
+    public TargetResult isolated() {
+        return new TargetResult(backend, index, revision, status, time, message, skipped, undoneBy, true);
+    }
+
+    /** The same result with another message. */
+    public TargetResult saying(String other) {
+        return new TargetResult(backend, index, revision, status, time, other, skipped, undoneBy, isIsolated);
+    }
+
+    /** The same as a node of cluster version 1 can read it. "Superseded" is its word for "the server cannot tell". */
+    public TargetResult inFirstVersion() {
+        return status == Status.PENDING || status == Status.NOT_VERIFIED
+                ? new TargetResult(backend, index, revision, Status.SUPERSEDED, time, "", skipped, undoneBy, isIsolated)
+                : this;
+    }
+
+    /** Whether the backend said no to it, whatever it has taken since. */
+    public boolean wasRefused() {
+        return status == Status.REFUSED || (status == Status.SUPERSEDED && !message.isEmpty());
+    }
+}

@@ -1,0 +1,155 @@
+package dev.trimtab.core.log.history;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.catalog.TargetCatalog;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
+
+/**
+ * Tells a target from a removed one that had its name. Rights go by the name, and the new target may be somebody else's: what the log has from
+ * before it was added is not its history.
+ *
+ * <p>The changes of {@code system} say when each target was added. They are read at the first question, and afterwards only the new ones.
+ * Thread-safe.
+ */
+public final class EarlierTargets {
+    /** So many new transactions are read one by one; of more only those that changed {@code system}. */
+    private static final int READ_ALL_MAX = 100;
+
+    private static final List<PathElement> LIST = TargetCatalog.TARGETS.elements();
+
+    private final ConfigStore store;
+    private final LoadedModel system;
+    private final Map<String, Long> added = new HashMap<>();
+    private long read;
+
+    public EarlierTargets(ConfigStore store, Models models) {
+        this.store = store;
+        this.system = models.system().model();
+    }
+
+    /** Who may read all of the server's own configuration has rights beyond single targets, and sees removed ones in the history. */
+    public static boolean areShownTo(Principal principal, Authorizer authorizer) {
+        return authorizer.decide(principal, Action.READ, TargetId.SYSTEM).allows(Path.ROOT);
+    }
+
+    /** The transaction that last added a target of this name; 0 if the log has none. */
+    public long addedBy(TargetId target) {
+        return target.equals(TargetId.SYSTEM) ? 0 : addedBy(target.value());
+    }
+
+    private synchronized long addedBy(String name) {
+        long last = store.lastIndex();
+        if (store.indexes().count(read, last) > READ_ALL_MAX) {
+            for (var log = ReverseHistory.of(store, TargetId.SYSTEM, last + 1);
+                    log.hasNext() && log.peek().index() > read; ) {
+                note(log.next());
+            }
+            read = last;
+        }
+        while (read < last) {
+            for (CommittedTransaction committed : store.read(read + 1, READ_ALL_MAX)) {
+                if (committed.revisions().containsKey(TargetId.SYSTEM)) {
+                    note(TransactionCodec.decode(committed));
+                }
+                read = committed.index();
+            }
+        }
+        return added.getOrDefault(name, 0L);
+    }
+
+    private void note(Transaction transaction) {
+        for (Edit edit : Objects.requireNonNull(transaction.targets().get(TargetId.SYSTEM))
+                .edits()) {
+            if (edit instanceof Edit.Put(Path path, String json, var before)) {
+                Set<String> known = names(path, before);
+                names(path, json).stream()
+                        .filter(name -> !known.contains(name))
+                        .forEach(name -> added.merge(name, transaction.index(), Math::max));
+            }
+        }
+    }
+
+    /** The targets whose whole entry is in a value at {@code path}. */
+    private Set<String> names(Path path, @Nullable String json) {
+        Optional<String> entry = entryOf(path);
+        if (json == null || (entry.isEmpty() && !path.contains(TargetCatalog.TARGETS))) {
+            return Set.of();
+        }
+        if (entry.isPresent()) {
+            return path.elements().size() == LIST.size() ? Set.of(entry.get()) : Set.of();
+        }
+        Instance at = PathResolver.logged(system, path);
+        var steps = PathResolver.resolve(system, TargetCatalog.TARGETS).id().getPathArguments();
+        return NormalizedNodes.findNode(
+                        TreeEdits.decode(system, at, json),
+                        steps.subList(at.id().getPathArguments().size(), steps.size()))
+                .stream()
+                .flatMap(list -> ((MapNode) list).body().stream())
+                .flatMap(target -> target.name().values().stream())
+                .map(Object::toString)
+                .collect(Collectors.toSet());
+    }
+
+    /** The name of the target in whose entry a path of {@code system} is. */
+    private static Optional<String> entryOf(Path path) {
+        return path.elements().size() >= LIST.size()
+                        && TargetCatalog.TARGETS.parent().contains(path)
+                ? Optional.ofNullable(
+                        path.elements().get(LIST.size() - 1).keys().get("name"))
+                : Optional.empty();
+    }
+
+    /** What a reader sees of {@code system} in transaction {@code index}: no entry of a target whose name another one has got since. */
+    Visibility ofSystem(Visibility reader, long index) {
+        return without(reader, name -> addedBy(name) > index);
+    }
+
+    /** The same for a past configuration of {@code system}. */
+    public Visibility ofSystem(Visibility reader, TargetSnapshot past) {
+        return without(
+                reader,
+                name -> addedBy(name) > past.transaction()
+                        && past.read(PathResolver.resolve(system, TargetCatalog.entry(new TargetId(name)))
+                                        .id())
+                                .isPresent());
+    }
+
+    private static Visibility without(Visibility reader, Predicate<String> hidden) {
+        return new Visibility() {
+            @Override
+            public boolean visible(Path path) {
+                return reader.visible(path) && entryOf(path).filter(hidden).isEmpty();
+            }
+
+            @Override
+            public boolean reveals(Path leaf) {
+                return reader.reveals(leaf);
+            }
+        };
+    }
+}

@@ -1,0 +1,148 @@
+package dev.trimtab.core.log.retention;
+
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.checkpoint.CheckpointFolder;
+import dev.trimtab.core.log.history.History;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Periodic;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes old transactions in the background, as {@code /system/retention} says.
+ *
+ * <p>Each node decides for itself, because each has its own files and checkpoints. See ADR 0019.
+ */
+public final class Retention {
+    private static final Logger log = LoggerFactory.getLogger(Retention.class);
+    private static final Path SETTINGS = Path.parse("/system/retention");
+
+    private static final int READ_MAX = 1000;
+    /** How much faster than time the limit of age may move. */
+    private static final int CATCH_UP = 10;
+    /** A transaction that is older was committed while the clock was wrong. */
+    private static final Instant FIRST_RELEASE = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final ConfigStore store;
+    private final Targets targets;
+    private final CheckpointFolder checkpoints;
+    private final InstantSource clock;
+    private final List<LongSupplier> followers = new CopyOnWriteArrayList<>();
+
+    /** All transactions before this one are too old. */
+    private long old;
+
+    /** How far the limit of age has come; null before the first look. */
+    private @Nullable Instant reached;
+
+    private long looked;
+
+    /** @param checkpoints from which the next start begins */
+    public Retention(ConfigStore store, Targets targets, CheckpointFolder checkpoints, InstantSource clock) {
+        this.store = store;
+        this.targets = targets;
+        this.checkpoints = checkpoints;
+        this.clock = clock;
+    }
+
+    /**
+     * Keeps what a follower of the log has yet to read, however old it is.
+     *
+     * @param firstNeeded the oldest transaction that it would read after a restart; asked by another thread
+     */
+    public void keepFor(LongSupplier firstNeeded) {
+        followers.add(firstNeeded);
+    }
+
+    /**
+     * The controller that deletes.
+     *
+     * @param every how often it checks whether something is to be deleted
+     */
+    public Controller controller(Duration every) {
+        return Periodic.onEveryNode("retention", every, this::deleteOld);
+    }
+
+    private void deleteOld() {
+        long first = store.firstIndex();
+        long needed = followers.stream().mapToLong(LongSupplier::getAsLong).reduce(checkpoints.first(), Math::min);
+        if (needed > first) {
+            store.deleteBefore(Math.min(needed, wanted(needed)));
+            if (store.firstIndex() > first) {
+                log.atInfo().addKeyValue("first", store.firstIndex()).log("old transactions deleted");
+            }
+        }
+    }
+
+    /**
+     * The oldest transaction that is to be kept.
+     *
+     * @param needed one that is kept in any case
+     */
+    private long wanted(long needed) {
+        var system = new VisibleTarget(targets.require(TargetId.SYSTEM), Visibility.ALL);
+        Instant limit = limit(clock.instant().minus(Duration.ofDays(number(system, "days"))));
+        long oldestByCount = store.indexes().plus(store.lastIndex(), 1 - number(system, "transactions"));
+        return Math.max(firstAfter(limit, needed), oldestByCount);
+    }
+
+    /**
+     * The time up to which transactions are too old. It begins with the oldest transaction and moves only {@value #CATCH_UP} times as fast as
+     * time: a clock that is a year ahead would have all of the history deleted at once.
+     */
+    private Instant limit(Instant wanted) {
+        long now = System.nanoTime();
+        if (reached == null) {
+            reached = timeOfOldest();
+        } else if (wanted.isAfter(reached)) {
+            reached = min(wanted, reached.plusNanos(CATCH_UP * (now - looked)));
+        }
+        looked = now;
+        return min(wanted, reached);
+    }
+
+    private Instant timeOfOldest() {
+        Instant time = History.time(store.transaction(store.firstIndex()).orElseThrow());
+        return time.isBefore(FIRST_RELEASE) ? FIRST_RELEASE : time;
+    }
+
+    private static Instant min(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+
+    /**
+     * The first transaction after a time. Each one before it is looked at once: where the clock was wrong for a while, the times are in no
+     * order, and a search by halves would take what is young for old.
+     */
+    private long firstAfter(Instant time, long end) {
+        for (old = Math.max(old, store.firstIndex()); old < end; ) {
+            for (CommittedTransaction transaction : store.read(old, READ_MAX)) {
+                if (History.time(transaction).isAfter(time)) {
+                    return transaction.index();
+                }
+                old = transaction.index() + 1;
+            }
+        }
+        return old;
+    }
+
+    private static long number(VisibleTarget system, String leaf) {
+        Match match = system.require(SETTINGS.child(leaf), Content.CONFIG);
+        return ((Number) match.node().body()).longValue();
+    }
+}

@@ -1,0 +1,5 @@
+/** How long the history is kept. */
+@NullMarked
+package dev.trimtab.core.log.retention;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Who owns a value, and who may therefore change it. Features add sources of owners; services' claims are known here. */
-@NullMarked
-package dev.trimtab.core.ownership;
-
-import org.jspecify.annotations.NullMarked;

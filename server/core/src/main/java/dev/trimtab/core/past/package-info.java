@@ -1,5 +1,0 @@
-/** What targets were like: their configurations at earlier revisions, made by undoing the transactions since then. */
-@NullMarked
-package dev.trimtab.core.past;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,28 @@
+package dev.trimtab.core.port.alarm;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Says which faults there are now, as a function of the state that it reads. It raises and clears nothing by hand, so no alarm stays after
+ * its cause. One thread calls it. If it throws, its alarms stay as they are, and the list is not fresh. See ADR 103.
+ */
+public interface AlarmSource {
+    /** What it looks at, such as {@code backends}. */
+    String name();
+
+    /** The alarms that it raises. No other source has these types. */
+    List<AlarmType> types();
+
+    void check(Findings findings) throws InterruptedException;
+
+    /** The pause between two checks. It is longer after a check that has kept the processor busy. */
+    default Duration interval() {
+        return Duration.ofSeconds(1);
+    }
+
+    /** Whether it is also checked as soon as the configuration or the state of {@code system} changes. */
+    default boolean followsSystem() {
+        return false;
+    }
+}

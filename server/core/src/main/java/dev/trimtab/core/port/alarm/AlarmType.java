@@ -1,0 +1,33 @@
+package dev.trimtab.core.port.alarm;
+
+/**
+ * A kind of fault. One source raises it.
+ *
+ * @param advice what to do about it, as a sentence
+ */
+public record AlarmType(String name, String advice) {
+    // These are here because other sources know their causes, and put them beneath their own alarms.
+
+    /** Of a target as a whole; the qualifier is the backend's name, or that of a system behind it. */
+    public static final AlarmType BACKEND_UNREACHABLE = new AlarmType(
+            "backend-unreachable",
+            "Check that the backend runs, and its address and credentials. Changes wait for it.");
+    /** As {@link #BACKEND_UNREACHABLE}. */
+    public static final AlarmType BACKEND_REFUSED =
+            new AlarmType("backend-refused", "Correct or undo the change that it refuses, or its login.");
+    /** Of the instances of a workflow; the qualifier is the instance's id. */
+    public static final AlarmType WORKFLOW_FAILED =
+            new AlarmType("workflow-failed", "Retry or skip the step, or cancel the instance.");
+    /** Of the server; the qualifier is the controller's name, and after a blank its subject. */
+    public static final AlarmType CONTROLLER_FAILING =
+            new AlarmType("controller-failing", "The server's log has the cause. The work is retried.");
+
+    /** Its only alarm of a resource. */
+    public AlarmId at(Resource resource) {
+        return at(resource, "");
+    }
+
+    public AlarmId at(Resource resource, String qualifier) {
+        return new AlarmId(resource, name, qualifier);
+    }
+}

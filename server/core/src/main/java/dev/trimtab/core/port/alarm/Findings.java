@@ -1,0 +1,17 @@
+package dev.trimtab.core.port.alarm;
+
+import java.util.function.Predicate;
+
+/** What a source finds in one check. Each of its alarms that it neither raises nor keeps is cleared. */
+public interface Findings {
+    void raise(Finding finding);
+
+    /** Leaves alarms as they are, because their state could not be read. What was not read is not absent. */
+    void keep(Predicate<AlarmId> unknown);
+
+    /** The same for a state that should be known again in a moment. After a minute the alarms clear. */
+    void keepBriefly(Predicate<AlarmId> unknown);
+
+    /** Whether the alarm is raised now; for hysteresis. */
+    boolean isRaised(AlarmId id);
+}

@@ -1,0 +1,26 @@
+package dev.trimtab.core.port.alarm;
+
+import java.util.Locale;
+
+/** How bad an alarm is, from the least to the worst. Source: RFC 8632. */
+public enum Severity {
+    INDETERMINATE,
+    WARNING,
+    MINOR,
+    MAJOR,
+    CRITICAL;
+
+    /** From the word of the model. */
+    public static Severity of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    /** As the model writes it. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean isAbove(Severity other) {
+        return compareTo(other) > 0;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.trimtab.core.port.audit;
+
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.failure.Failure;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Something that somebody did or tried to do. It has no secret and no value of a leaf but for the keys in paths.
+ *
+ * @param principal who; has an empty subject if that is not known
+ * @param action what kind of thing
+ * @param what each thing that was done or tried, in words; at most {@link #WHAT_MAX}
+ * @param count how many there were
+ * @param outcome what became of it
+ * @param transaction what it led to; 0 for none
+ */
+public record AuditEvent(
+        Principal principal, Action action, List<String> what, int count, Outcome outcome, long transaction) {
+    /** A transaction may have thousands of operations, which the history has in full. */
+    public static final int WHAT_MAX = 20;
+
+    /** Of each thing. Clients choose the paths, and a few huge ones would push all other events out of the record. */
+    public static final int CHARACTERS_MAX = 1000;
+
+    /** What kind of thing somebody did. */
+    public enum Action {
+        SIGN_IN,
+        READ,
+        CHANGE,
+        ROLLBACK,
+        ADMINISTER,
+        /** Of a YANG action or RPC. */
+        CALL
+    }
+
+    /** What became of it. */
+    public enum Outcome {
+        DONE,
+        /** The policy does not allow it, or it is not known who asked. */
+        DENIED,
+        /** It was allowed and did not happen: invalid, or in conflict with something else. */
+        FAILED,
+        /** It may have happened. */
+        UNKNOWN;
+
+        public static Outcome of(Failure failure) {
+            return switch (failure) {
+                case Failure.Denied _, Failure.Unauthenticated _, Failure.Throttled _, Failure.GuardRail _ -> DENIED;
+                case Failure.OutcomeUnknown _ -> UNKNOWN;
+                case Failure.ActionFailed failed -> failed.isUnanswered() ? UNKNOWN : FAILED;
+                default -> FAILED;
+            };
+        }
+    }
+
+    /** How the record, and whoever searches it, writes an action or an outcome: {@code sign-in}. */
+    public static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public AuditEvent {
+        what = List.copyOf(what.stream().map(AuditEvent::shortened).toList());
+    }
+
+    private static String shortened(String text) {
+        return text.length() <= CHARACTERS_MAX ? text : text.substring(0, CHARACTERS_MAX) + "...";
+    }
+
+    /** A single thing that led to no transaction. */
+    public AuditEvent(Principal principal, Action action, String what, Outcome outcome) {
+        this(principal, action, List.of(what), 1, outcome, 0);
+    }
+}

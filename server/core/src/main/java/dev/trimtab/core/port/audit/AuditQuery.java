@@ -1,0 +1,24 @@
+package dev.trimtab.core.port.audit;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Which events somebody looks for.
+ *
+ * @param before only events with a lower number
+ * @param limit how many at most
+ * @param user of this user; empty for any
+ * @param text with this in what was done; empty for any
+ */
+public record AuditQuery(
+        long before,
+        int limit,
+        String user,
+        Optional<AuditEvent.Action> action,
+        Optional<AuditEvent.Outcome> outcome,
+        String text,
+        Instant since,
+        Instant until) {
+    public static final int LIMIT_MAX = 1000;
+}

@@ -1,5 +1,0 @@
-/** The port to work that a restored server goes on with. */
-@NullMarked
-package dev.trimtab.core.resume;
-
-import org.jspecify.annotations.NullMarked;

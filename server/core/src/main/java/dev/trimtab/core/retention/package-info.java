@@ -1,5 +1,0 @@
-/** How long the history is kept. */
-@NullMarked
-package dev.trimtab.core.retention;
-
-import org.jspecify.annotations.NullMarked;

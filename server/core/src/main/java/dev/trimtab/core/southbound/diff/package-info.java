@@ -1,5 +1,0 @@
-/** Works out the gNMI operations that bring a backend from one configuration to another. */
-@NullMarked
-package dev.trimtab.core.southbound.diff;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares what a backend has with what it was given. */
-@NullMarked
-package dev.trimtab.core.southbound.drift;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Drives each backend to the intended configuration, and records its answers. */
-@NullMarked
-package dev.trimtab.core.southbound.reconcile;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What backends report, and how it is shown as state. */
-@NullMarked
-package dev.trimtab.core.southbound.state;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimtab.core.backup;
-
-import org.jspecify.annotations.NullMarked;

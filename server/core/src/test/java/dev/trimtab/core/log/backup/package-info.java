@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.core.log.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimtab.core.past;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimtab.core.retention;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.trimtab.core.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,19 @@
+package dev.trimtab.instruments.metrics;
+
+import dev.trimtab.cluster.status.NodeStatus;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** What a node of a cluster knows by itself. A scrape asks no other node. */
+public record ClusterMetrics(Supplier<NodeStatus> node) implements Consumer<Samples> {
+    @Override
+    public void accept(Samples samples) {
+        NodeStatus status = node.get();
+        samples.gauge("cluster_ready", "1 while this node is a member, knows the leader and has applied the log")
+                .add(status.ready() ? 1 : 0);
+        samples.gauge("cluster_members", "Members of the cluster, as far as this node knows")
+                .add(status.members().size());
+        samples.gauge("cluster_term", "The Raft term; it rises with each election")
+                .add(status.term());
+    }
+}

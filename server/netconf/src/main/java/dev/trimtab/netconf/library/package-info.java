@@ -1,5 +1,0 @@
-/** The YANG modules that a device has, and their texts. */
-@NullMarked
-package dev.trimtab.netconf.library;
-
-import org.jspecify.annotations.NullMarked;

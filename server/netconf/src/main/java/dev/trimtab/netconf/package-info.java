@@ -1,5 +1,0 @@
-/** Devices that speak NETCONF, behind the port to backends. Source: ADR 109. */
-@NullMarked
-package dev.trimtab.netconf;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** NETCONF sessions over SSH: login, framing, hello and RPCs. Knows no model. */
-@NullMarked
-package dev.trimtab.netconf.session;
-
-import org.jspecify.annotations.NullMarked;

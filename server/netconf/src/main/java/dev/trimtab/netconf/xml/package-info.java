@@ -1,5 +1,0 @@
-/** XML without a schema: a bounded reader, and a writer in which text stays text. */
-@NullMarked
-package dev.trimtab.netconf.xml;
-
-import org.jspecify.annotations.NullMarked;

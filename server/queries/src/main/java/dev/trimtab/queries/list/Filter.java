@@ -1,0 +1,101 @@
+package dev.trimtab.queries.list;
+
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.type.LeafType;
+import java.util.Locale;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+
+/** Says which entries of a list are wanted, by the values of their leaves. A leaf that the reader may not see has no value. */
+public sealed interface Filter {
+
+    /**
+     * Reads a condition such as {@code qci > 3 and not (name contains 'test' or mbr/uplink)}.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed}, naming the place of the mistake
+     */
+    static Filter parse(Instance list, String text) {
+        return new FilterParser(list, text).filter();
+    }
+
+    boolean matches(Sight sight, DataContainerNode entry);
+
+    /** Both hold. */
+    record And(Filter left, Filter right) implements Filter {
+        @Override
+        public boolean matches(Sight sight, DataContainerNode entry) {
+            return left.matches(sight, entry) && right.matches(sight, entry);
+        }
+    }
+
+    /** One of them holds, or both. */
+    record Or(Filter left, Filter right) implements Filter {
+        @Override
+        public boolean matches(Sight sight, DataContainerNode entry) {
+            return left.matches(sight, entry) || right.matches(sight, entry);
+        }
+    }
+
+    /** It does not hold. */
+    record Not(Filter negated) implements Filter {
+        @Override
+        public boolean matches(Sight sight, DataContainerNode entry) {
+            return !negated.matches(sight, entry);
+        }
+    }
+
+    /** The leaf has a value. */
+    record Present(LeafPath leaf) implements Filter {
+        @Override
+        public boolean matches(Sight sight, DataContainerNode entry) {
+            return leaf.any(sight, entry, _ -> true);
+        }
+    }
+
+    /** A value of the leaf stands to another one in the way that the comparison says. */
+    record Compares(LeafPath leaf, Comparison comparison, LeafValue with) implements Filter {
+        @Override
+        public boolean matches(Sight sight, DataContainerNode entry) {
+            LeafType type = leaf.leaf().type();
+            return leaf.any(
+                    sight,
+                    entry,
+                    value -> comparison.holds(LeafValue.of(type, value).compareTo(with)));
+        }
+    }
+
+    /** How two values may stand to each other. */
+    enum Comparison {
+        EQUAL,
+        LESS,
+        AT_MOST,
+        GREATER,
+        AT_LEAST;
+
+        boolean holds(int order) {
+            return switch (this) {
+                case EQUAL -> order == 0;
+                case LESS -> order < 0;
+                case AT_MOST -> order <= 0;
+                case GREATER -> order > 0;
+                case AT_LEAST -> order >= 0;
+            };
+        }
+    }
+
+    /**
+     * The text of a value of the leaf has a part, whether in capitals or not.
+     *
+     * @param part in lower case
+     * @param atTheBeginning whether the text begins with it
+     */
+    record Contains(LeafPath leaf, String part, boolean atTheBeginning) implements Filter {
+        @Override
+        public boolean matches(Sight sight, DataContainerNode entry) {
+            LeafType type = leaf.leaf().type();
+            return leaf.any(sight, entry, value -> {
+                String text = type.canonical(value).toLowerCase(Locale.ROOT);
+                return atTheBeginning ? text.startsWith(part) : text.contains(part);
+            });
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.trimtab.queries.list;
+
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.ChoiceStep;
+import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.Places;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.model.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * The way from an entry of a list to a leaf in it, such as {@code mbr/uplink}. Through inner lists and leaf-lists it leads to any number of
+ * values.
+ *
+ * @param steps from a child of the entry to the leaf, at least one
+ */
+record LeafPath(List<SchemaNode> steps) {
+
+    /**
+     * Reads names with slashes between them.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} if the entries have no such leaf
+     */
+    static LeafPath of(Instance list, String text) {
+        List<SchemaNode> steps = new ArrayList<>();
+        SchemaNode node = list.schema();
+        for (String name : text.split("/", -1)) {
+            SchemaNode child = name.isEmpty() ? null : node.child(name);
+            if (child == null) {
+                throw malformed(list, "'" + text + "' names nothing in the entries of " + list.path());
+            }
+            steps.add(child);
+            node = child;
+        }
+        if (node.kind() != Kind.LEAF && node.kind() != Kind.LEAF_LIST) {
+            throw malformed(list, "'" + text + "' is no leaf");
+        }
+        if (node.isSecret()) {
+            throw malformed(list, "'" + text + "' is secret: nothing is filtered or sorted by it");
+        }
+        return new LeafPath(List.copyOf(steps));
+    }
+
+    static RuntimeException malformed(Instance list, String message) {
+        return new Failure.Malformed(list.path(), message).asException();
+    }
+
+    SchemaNode leaf() {
+        return steps.getLast();
+    }
+
+    /** Whether an entry never has more than one value there. */
+    boolean isSingle() {
+        return steps.stream().noneMatch(step -> step.kind() == Kind.LIST || step.kind() == Kind.LEAF_LIST);
+    }
+
+    /** Whether {@code test} holds for one of the values that {@code sight} shows in an entry. */
+    boolean any(Sight sight, DataContainerNode entry, Predicate<Object> test) {
+        Path path = sight.seesEverything() ? null : sight.path(entry);
+        return new Search(sight, test).below(entry, 0, path, sight.id(entry));
+    }
+
+    /** One value; null if there is none. */
+    @Nullable
+    Object first(Sight sight, DataContainerNode entry) {
+        var found = new Object[1];
+        any(sight, entry, value -> {
+            found[0] = value;
+            return true;
+        });
+        return found[0];
+    }
+
+    private final class Search {
+        private final Sight sight;
+        private final Predicate<Object> test;
+
+        private Search(Sight sight, Predicate<Object> test) {
+            this.sight = sight;
+            this.test = test;
+        }
+
+        /**
+         * Looks below a node.
+         *
+         * @param parent null for a container that only defaults make exist
+         * @param path of the parent; null if nothing is hidden
+         * @param id of the parent; null if no default below it depends on a condition
+         */
+        private boolean below(
+                @Nullable DataContainerNode parent,
+                int index,
+                @Nullable Path path,
+                @Nullable YangInstanceIdentifier id) {
+            SchemaNode step = steps.get(index);
+            Path child = path == null ? null : path.child(PathResolver.pathName(step));
+            if (child != null
+                    && !step.isKey()
+                    && step.kind() != Kind.LIST
+                    && !sight.visibility().visible(child)) {
+                return false;
+            }
+            NormalizedNode node = Places.child(parent, step);
+            if (node == null) {
+                return isByDefault(parent, step, id) && byDefault(step, index, child, id);
+            }
+            return switch (step.kind()) {
+                case LEAF -> test.test(node.body());
+                case LEAF_LIST -> Places.values(node).stream().anyMatch(test);
+                case LIST -> entries(step, node, index, child, id);
+                default -> below((DataContainerNode) node, index + 1, child, inside(id, step));
+            };
+        }
+
+        private boolean entries(
+                SchemaNode list,
+                NormalizedNode node,
+                int index,
+                @Nullable Path path,
+                @Nullable YangInstanceIdentifier id) {
+            YangInstanceIdentifier place = inside(id, list);
+            for (DataContainerNode entry : Places.entries(node)) {
+                Path ofEntry = path == null ? null : Sight.path(path, list, entry);
+                boolean seen = ofEntry == null || sight.visibility().visible(ofEntry);
+                YangInstanceIdentifier ofId =
+                        place != null && entry instanceof MapEntryNode keyed ? place.node(keyed.name()) : null;
+                if (seen && below(entry, index + 1, ofEntry, ofId)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean isByDefault(
+                @Nullable DataContainerNode parent, SchemaNode step, @Nullable YangInstanceIdentifier id) {
+            Existence existence = sight.existence();
+            return step.hasDefaultsBelow()
+                    && !existence.equals(Existence.STORED)
+                    && Places.caseAllowsDefault(parent, step)
+                    && (id == null || !existence.isConditional(step) || existence.allows(id, step));
+        }
+
+        private boolean byDefault(
+                SchemaNode step, int index, @Nullable Path path, @Nullable YangInstanceIdentifier id) {
+            return switch (step.kind()) {
+                case LEAF -> test.test(Places.defaultNode(step).body());
+                case LEAF_LIST ->
+                    Places.values(Places.defaultNode(step)).stream().anyMatch(test);
+                case CONTAINER -> !step.presence() && below(null, index + 1, path, inside(id, step));
+                default -> false;
+            };
+        }
+
+        private static @Nullable YangInstanceIdentifier inside(@Nullable YangInstanceIdentifier id, SchemaNode step) {
+            if (id == null) {
+                return null;
+            }
+            YangInstanceIdentifier inside = id;
+            for (ChoiceStep choice : step.choices()) {
+                inside = inside.node(choice.id());
+            }
+            return inside.node(step.id());
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package dev.trimtab.queries.past;
+
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.tree.VisibleEdits;
+import dev.trimtab.model.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * What leads from one configuration of a target to another.
+ *
+ * @param edits the fewest; between two models, whose nodes are not the same, every topmost value and entry that differs, as a whole
+ */
+public record Difference(VisibleTarget from, VisibleTarget to, List<Edit> edits) {
+    public Difference {
+        edits = List.copyOf(edits);
+    }
+
+    static Difference of(VisibleTarget from, VisibleTarget to) {
+        List<Edit> edits = from.model().equals(to.model())
+                ? VisibleEdits.of(to.model(), TreeEdits.edits(to.model(), root(from), root(to)), to.visibility())
+                : ofTwoModels(from, to);
+        return new Difference(from, to, edits);
+    }
+
+    private static NormalizedNode root(VisibleTarget target) {
+        return target.view().snapshot().read(YangInstanceIdentifier.of()).orElseThrow();
+    }
+
+    private static List<Edit> ofTwoModels(VisibleTarget from, VisibleTarget to) {
+        Map<Path, String> before = values(from);
+        Map<Path, String> after = values(to);
+        List<Edit> edits = new ArrayList<>();
+        before.forEach((path, json) -> {
+            if (!after.containsKey(path)) {
+                edits.add(new Edit.Delete(path, json));
+            }
+        });
+        after.forEach((path, json) -> {
+            if (!json.equals(before.get(path))) {
+                edits.add(new Edit.Put(path, json, before.get(path)));
+            }
+        });
+        return edits;
+    }
+
+    private static Map<Path, String> values(VisibleTarget target) {
+        LoadedModel model = target.model();
+        NormalizedNode empty = model.newTree()
+                .takeSnapshot()
+                .readNode(YangInstanceIdentifier.of())
+                .orElseThrow();
+        Map<Path, String> values = new LinkedHashMap<>();
+        for (Edit edit : VisibleEdits.of(model, TreeEdits.edits(model, empty, root(target)), target.visibility())) {
+            if (edit instanceof Edit.Put put) {
+                values.put(put.path(), put.json());
+            }
+        }
+        return values;
+    }
+}

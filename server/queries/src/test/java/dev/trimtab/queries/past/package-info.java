@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.queries.past;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,246 @@
+package dev.trimtab.reviews.changerequest;
+
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.log.history.VisibleChanges;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.transaction.TransactionService;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Decision;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Draft;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
+import dev.trimtab.reviews.changerequest.RequestStore.Stored;
+import dev.trimtab.reviews.changeset.ChangeSets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The changes that wait for reviewers, and what reviewers do with them. Thread-safe. See ADRs 79 and 88. */
+public final class ChangeRequests {
+    public static final int COMMENT_MAX = 1000;
+    private static final int DECISIONS_MAX = 20;
+    private static final int ATTEMPTS = 20;
+
+    private final Services services;
+    private final RequestStore requests;
+    private final RequestAccess access;
+    private final Filing filing;
+    private volatile Reviewers reviewers = _ -> Optional.empty();
+
+    /** Who commits the requests of an author who does not. It is asked anew each time. */
+    @FunctionalInterface
+    public interface Reviewers {
+        /** Empty for an author who is not known. */
+        Optional<Predicate<Principal>> of(String author);
+    }
+
+    public record Services(
+            RecordStore store,
+            Targets targets,
+            Models models,
+            Authorizer authorizer,
+            TransactionService transactions,
+            ChangeSets changeSets,
+            InstantSource clock) {}
+
+    /** A request as one principal sees it. */
+    public record View(ChangeRequest request, Status status, boolean mayDecide, boolean mayWithdraw) {}
+
+    public ChangeRequests(Services services) {
+        this.services = services;
+        this.requests = new RequestStore(services, author -> reviewers.of(author));
+        this.access = new RequestAccess(services.authorizer(), requests, author -> reviewers.of(author));
+        this.filing = new Filing(services, requests);
+        services.changeSets()
+                .submitted()
+                .share((principal, set) -> access.view(principal, requests.stored(set))
+                        .filter(View::mayDecide)
+                        .isPresent());
+    }
+
+    /** For the one feature whose authors have reviewers. */
+    public void provide(Reviewers port) {
+        reviewers = port;
+    }
+
+    /** Takes secrets out of all requests, also those that have ended, and gives the ids of those that had some. */
+    public List<String> erase(Function<Transaction, Optional<Transaction>> eraser, boolean dryRun) {
+        return requests.erase(eraser, dryRun);
+    }
+
+    public Filing filing() {
+        return filing;
+    }
+
+    /** The ids of a principal's open requests, by the ids of their change sets. */
+    public Map<String, String> ofChangeSets(Principal owner) {
+        Map<String, String> open = new HashMap<>();
+        for (Stored one : requests.ofApproval()) {
+            Draft draft = one.request().draft();
+            if (draft != null && one.status().isOpen() && one.request().madeBy(owner)) {
+                open.putIfAbsent(draft.id(), one.request().id());
+            }
+        }
+        return open;
+    }
+
+    /** Removes open requests for a program that will not send their changes again. */
+    public void withdrawAll(Predicate<ChangeRequest> isOver) {
+        requests.ofApproval().stream()
+                .filter(one -> one.status().isOpen() && isOver.test(one.request()))
+                .forEach(requests::remove);
+    }
+
+    /** Those that a principal has made or may read all of, the newest first. */
+    public List<View> all(Principal principal) {
+        return requests.all().stream()
+                .flatMap(one -> access.view(principal, one).stream())
+                .toList();
+    }
+
+    /** Those that wait for a reviewer, whoever may see them. For notifications. */
+    public List<ChangeRequest> waiting() {
+        return requests.all().stream()
+                .filter(one -> one.status() == Status.WAITING)
+                .map(Stored::request)
+                .toList();
+    }
+
+    /** Those of one author that wait for a reviewer's commit, and that a principal sees; the oldest first. */
+    public List<View> submittedBy(String author, Principal principal) {
+        return services.changeSets().submitted().of(author).stream()
+                .flatMap(set -> access.view(principal, requests.stored(set)).stream())
+                .toList();
+    }
+
+    public View require(Principal principal, String id) {
+        return requests.find(id).flatMap(one -> access.view(principal, one)).orElseThrow(() -> notFound(id));
+    }
+
+    /** The difference, with secrets masked. Its author is not told whether a guess was right. */
+    public Map<TargetId, TargetChange> changes(Principal principal, View view) {
+        ChangeRequest request = view.request();
+        if (request.callsAction()) {
+            return requests.changes(request); // stored without secrets
+        }
+        if (request.hasGuesses() && request.madeBy(principal)) {
+            Draft draft = request.draft();
+            return draft != null && view.status().isOpen()
+                    ? services.changeSets()
+                            .review(principal, draft.id())
+                            .preview()
+                            .changes()
+                    : Map.of();
+        }
+        var visible = new VisibleChanges(services.models(), services.authorizer());
+        Map<TargetId, TargetChange> seen = new TreeMap<>();
+        visible.withoutHiddenOutput(requests.changes(request), principal)
+                .forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
+        return seen;
+    }
+
+    /** What a request that is still open would destroy now. */
+    public List<DestructiveEffect> effects(Principal principal, View view) {
+        return view.status().isOpen() && !view.request().callsAction()
+                ? services.transactions().effects(principal, requests.changes(view.request()))
+                : List.of();
+    }
+
+    /** Approves or rejects a request. An approval can be turned into a rejection until the commit. A submitted change set is gone then. */
+    public View decide(Principal principal, String id, boolean approves, String comment) {
+        checkComment(comment);
+        for (int i = 0; i < ATTEMPTS; i++) {
+            Stored stored = requests.find(id).orElseThrow(() -> notFound(id));
+            requireMayDecide(principal, access.view(principal, stored).orElseThrow(() -> notFound(id)));
+            ChangeRequest next = stored.request()
+                    .with(new Decision(
+                            principal.subject(),
+                            approves,
+                            services.clock().instant(),
+                            comment,
+                            access.groups(principal, stored)));
+            if (next.reviewerCommits()) {
+                if (approves) {
+                    throw precondition("request " + id + " needs no approval; a reviewer commits or rejects it");
+                }
+                if (requests.remove(stored)) {
+                    return new View(next, Status.REJECTED, false, false);
+                }
+                continue;
+            }
+            if (approves && next.decisions().size() > DECISIONS_MAX) {
+                throw precondition("request " + id + " has " + DECISIONS_MAX + " approvals, and more are not kept");
+            }
+            if (requests.replace(stored, next)) {
+                return require(principal, id);
+            }
+        }
+        throw new Failure.Unavailable("the request", Duration.ofSeconds(1)).asException();
+    }
+
+    private static void requireMayDecide(Principal principal, View view) {
+        ChangeRequest request = view.request();
+        if (!view.status().isOpen()) {
+            throw precondition(
+                    "request " + request.id() + " is " + view.status().word());
+        }
+        if (!view.mayDecide()) {
+            String why = request.reviewerCommits()
+                    ? "is none of its reviewers"
+                    : RequestAccess.isPerson(principal)
+                            ? "is in none of its approver groups"
+                                    + (request.outputs().isEmpty() ? "" : ", or may not read what their rules protect")
+                            : "is not signed in as a person";
+            throw new Failure.Denied("somebody else has to decide on request " + request.id() + ": "
+                            + principal.subject() + " " + (request.madeBy(principal) ? "has made it" : why))
+                    .asException();
+        }
+    }
+
+    /** Removes a request. Approvers can do that for a program, which may then ask again. */
+    public void withdraw(Principal principal, String id) {
+        for (int i = 0; i < ATTEMPTS; i++) {
+            Stored stored = requests.find(id).orElseThrow(() -> notFound(id));
+            View view = access.view(principal, stored).orElseThrow(() -> notFound(id));
+            if (view.status() == Status.COMMITTED) {
+                throw precondition("request " + id + " is committed");
+            }
+            if (!view.mayWithdraw()) {
+                throw new Failure.Denied(principal.subject() + " may not withdraw request " + id).asException();
+            }
+            if (requests.remove(stored)) {
+                return;
+            }
+        }
+        throw new Failure.Unavailable("the request", Duration.ofSeconds(1)).asException();
+    }
+
+    static void checkComment(String comment) {
+        if (comment.length() > COMMENT_MAX) {
+            throw new Failure.Malformed(Path.ROOT, "a comment has at most " + COMMENT_MAX + " characters")
+                    .asException();
+        }
+    }
+
+    static FailureException precondition(String message) {
+        return new Failure.FailedPrecondition(message).asException();
+    }
+
+    public static FailureException notFound(String id) {
+        return new Failure.NotFound("request " + id + " does not exist").asException();
+    }
+}

@@ -1,0 +1,96 @@
+package dev.trimtab.reviews.changerequest;
+
+import com.google.common.base.Suppliers;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
+import dev.trimtab.reviews.changerequest.ChangeRequests.View;
+import dev.trimtab.reviews.changerequest.RequestStore.Stored;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Who sees a change request, and who decides on it. It is seen by its author, and by whoever may read all of its difference but the output of services. */
+record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequests.Reviewers reviewers) {
+    /** How people sign in. Service tokens and certificates are for programs. */
+    private static final Set<String> OF_PEOPLE = Set.of("password", "token", "oidc");
+
+    /** Empty if the request does not exist for this principal. */
+    Optional<View> view(Principal principal, Stored stored) {
+        ChangeRequest request = stored.request();
+        boolean isEnded = stored.status() == Status.COMMITTED;
+        if (request.madeBy(principal) && knowsTargets(principal, request)) {
+            return Optional.of(new View(request, stored.status(), false, !isEnded));
+        }
+        if (!mayDoAll(principal, Action.READ, stored)) {
+            return Optional.empty();
+        }
+        boolean isReviewer = request.reviewerCommits()
+                ? reviewers
+                        .of(request.author())
+                        .filter(all -> all.test(principal))
+                        .isPresent()
+                : isPerson(principal) && !groups(principal, stored).isEmpty();
+        boolean standsIn = !request.reviewerCommits()
+                && isPerson(principal)
+                && !request.isByPerson()
+                && mayDoAll(principal, Action.WRITE, stored);
+        return Optional.of(new View(
+                request,
+                stored.status(),
+                stored.status().isOpen() && (isReviewer || standsIn),
+                !isEnded && isReviewer && !request.isByPerson()));
+    }
+
+    /** The name may be that of a removed account. */
+    private boolean knowsTargets(Principal principal, ChangeRequest request) {
+        return request.targets().stream()
+                .map(TargetId::new)
+                .anyMatch(target -> Stream.of(Action.READ, Action.WRITE)
+                        .anyMatch(action ->
+                                authorizer.decide(principal, action, target).allowsAnything()));
+    }
+
+    private boolean mayDoAll(Principal principal, Action action, Stored stored) {
+        return mayDoAll(
+                principal,
+                action,
+                stored,
+                stored.request().targets().stream().map(TargetId::new).toList());
+    }
+
+    private boolean mayDoAll(Principal principal, Action action, Stored stored, List<TargetId> targets) {
+        Supplier<Map<TargetId, List<Path>>> places = Suppliers.memoize(() -> requests.places(stored));
+        return targets.stream().allMatch(target -> {
+            PolicyDecision decision = authorizer.decide(principal, action, target);
+            return decision.isEverything()
+                    || (decision.allowsAnything()
+                            && places.get().containsKey(target)
+                            && places.get().getOrDefault(target, List.of()).stream()
+                                    .allMatch(path -> decision.allows(Annotations.governed(path))));
+        });
+    }
+
+    /** The approver groups of a request that a principal is in, and whose rules protect no output that is hidden from them. */
+    Set<String> groups(Principal principal, Stored stored) {
+        return stored.request().needs().values().stream()
+                .flatMap(Set::stream)
+                .filter(principal.groups()::contains)
+                .filter(group -> mayDoAll(
+                        principal, Action.READ, stored, stored.request().outputsFor(group)))
+                .collect(Collectors.toSet());
+    }
+
+    static boolean isPerson(Principal principal) {
+        return OF_PEOPLE.contains(principal.method());
+    }
+}

@@ -1,0 +1,314 @@
+package dev.trimtab.reviews.changerequest;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.command.Check;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.Base;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.StoredRecord;
+import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.log.history.TransactionCodec;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
+import dev.trimtab.reviews.changeset.ChangeSet;
+import dev.trimtab.reviews.changeset.ChangeSets;
+import dev.trimtab.reviews.changeset.SubmittedSets.Submitted;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The requests in the store, and their bounds. One for an approval has two records: a small one that the check reads, and one with its difference. One that a reviewer commits is the record of its change set. Thread-safe. */
+final class RequestStore {
+    static final int COUNT_MAX = 500;
+    static final int OPEN_OF_ONE_AUTHOR_MAX = 50;
+    static final int BYTES_MAX = 1_000_000;
+    static final int BYTES_TOGETHER_MAX = 16_000_000;
+    private static final Duration KEPT = Duration.ofDays(30);
+    private static final Comparator<Stored> NEWEST_FIRST =
+            Comparator.comparing((Stored one) -> one.request().created()).reversed();
+    private static final Codec<ChangeRequest> CODEC = Codec.json(
+            new ObjectMapper()
+                    .registerModule(new SimpleModule()
+                            .addSerializer(Instant.class, ToStringSerializer.instance)
+                            .addDeserializer(Instant.class, new JsonDeserializer<>() {
+                                @Override
+                                public Instant deserialize(JsonParser in, DeserializationContext context)
+                                        throws IOException {
+                                    return Instant.parse(in.getText());
+                                }
+                            })),
+            ChangeRequest.class);
+
+    private final RecordStore store;
+    private final Table<ChangeRequest> requests;
+    private final Table<byte[]> differences;
+    private final ChangeSets changeSets;
+    private final InstantSource clock;
+    private final Targets targets;
+    private final ChangeRequests.Reviewers reviewers;
+
+    /** @param set null unless a reviewer commits it */
+    record Stored(
+            StoredRecord record,
+            ChangeRequest request,
+            Status status,
+            @Nullable ChangeSet set) {
+        RecordChange replacedBy(ChangeRequest next) {
+            return RecordChange.replace(record, CODEC.encode().apply(next));
+        }
+    }
+
+    RequestStore(ChangeRequests.Services services, ChangeRequests.Reviewers reviewers) {
+        this.store = services.store();
+        this.requests = new Table<>(store, "approvals/requests/", CODEC);
+        this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
+        this.changeSets = services.changeSets();
+        this.clock = services.clock();
+        this.targets = services.targets();
+        this.reviewers = reviewers;
+    }
+
+    /** The newest first. */
+    List<Stored> all() {
+        return Stream.concat(
+                        ofApproval().stream(),
+                        changeSets.submitted().all().stream().map(this::stored))
+                .sorted(NEWEST_FIRST)
+                .toList();
+    }
+
+    /** Those that their authors commit, the newest first. */
+    List<Stored> ofApproval() {
+        return requests.rows().stream().map(this::stored).sorted(NEWEST_FIRST).toList();
+    }
+
+    Optional<Stored> find(String id) {
+        return requests.find(id)
+                .map(this::stored)
+                .or(() -> changeSets.submitted().find(id).map(this::stored));
+    }
+
+    Stored stored(Submitted one) {
+        Status status = reviewers.of(one.author()).isPresent() ? Status.WAITING : Status.OUTDATED;
+        return new Stored(one.record(), ChangeRequest.of(one), status, one.set());
+    }
+
+    /** Where it changes each target, without the targets that it migrates. */
+    Map<TargetId, List<Path>> places(Stored stored) {
+        ChangeSet set = stored.set();
+        if (set != null) {
+            return set.operations().stream().collect(groupingBy(Operation::target, mapping(Operation::path, toList())));
+        }
+        return changes(stored.request()).entrySet().stream()
+                .filter(one -> one.getValue().migrated().isEmpty())
+                .collect(toMap(
+                        Map.Entry::getKey,
+                        one -> one.getValue().edits().stream().map(Edit::path).toList()));
+    }
+
+    /** Empty if the request has just been removed. */
+    Map<TargetId, TargetChange> changes(ChangeRequest request) {
+        if (request.reviewerCommits()) {
+            return changeSets
+                    .submitted()
+                    .find(request.id())
+                    .map(one -> changes(one.set()))
+                    .orElse(Map.of());
+        }
+        return differences
+                .get(request.id())
+                .map(bytes -> decode(request, bytes).targets())
+                .orElse(Map.of());
+    }
+
+    /** A submitted change set has one operation for each leaf, so each is an edit. */
+    private Map<TargetId, TargetChange> changes(ChangeSet set) {
+        Map<TargetId, TargetChange> changes = new HashMap<>();
+        for (TargetId target : set.targets()) {
+            List<Edit> edits = set.changes().stream()
+                    .filter(change -> change.operation().target().equals(target))
+                    .flatMap(change -> edit(change.operation(), change.before()))
+                    .toList();
+            targets.find(target)
+                    .ifPresent(view -> changes.put(
+                            target, new TargetChange(view.snapshot().model().id(), Revision.NONE, edits)));
+        }
+        return changes;
+    }
+
+    private static Stream<Edit> edit(Operation operation, @Nullable String before) {
+        return operation.value() instanceof Value.Json(byte[] json, var _)
+                ? Stream.of(new Edit.Put(operation.path(), new String(json, StandardCharsets.UTF_8), before))
+                : Optional.ofNullable(before).<Edit>map(old -> new Edit.Delete(operation.path(), old)).stream();
+    }
+
+    /** The record of its change set, if that is as it was at the request. */
+    Optional<StoredRecord> draft(ChangeRequest request) {
+        return Optional.ofNullable(request.draft())
+                .flatMap(draft -> changeSets
+                        .stored(request.author(), draft.id())
+                        .filter(record -> record.version() == draft.version()));
+    }
+
+    private Stored stored(Table.Row<ChangeRequest> row) {
+        ChangeRequest request = row.value();
+        return new Stored(row.record(), request, status(request), null);
+    }
+
+    private Status status(ChangeRequest request) {
+        if (request.committed() != null) {
+            return Status.COMMITTED;
+        }
+        if (request.rejection().isPresent()) {
+            return Status.REJECTED;
+        }
+        if (!clock.instant().isBefore(request.expires())) {
+            return Status.EXPIRED;
+        }
+        if (request.draft() != null
+                && request.draft().version() != 0
+                && draft(request).isEmpty()) {
+            return Status.OUTDATED;
+        }
+        return request.satisfies(request.needs()) ? Status.APPROVED : Status.WAITING;
+    }
+
+    private static Transaction decode(ChangeRequest request, byte[] difference) {
+        Map<TargetId, Revision> revisions = new HashMap<>();
+        request.targets().forEach(target -> revisions.put(new TargetId(target), Revision.NONE));
+        return TransactionCodec.decode(new CommittedTransaction(0, Base.UNKNOWN, revisions, difference));
+    }
+
+    /** Takes secrets out of the differences of all requests for approval, and gives the ids of those that had some. Those of calls have none. */
+    List<String> erase(Function<Transaction, Optional<Transaction>> eraser, boolean dryRun) {
+        List<String> ids = new ArrayList<>();
+        for (Table.Row<byte[]> row : differences.rows()) {
+            requests.get(row.id())
+                    .filter(request -> !request.callsAction())
+                    .flatMap(request -> eraser.apply(decode(request, row.value())))
+                    .ifPresent(erased -> {
+                        ids.add(row.id());
+                        if (!dryRun) {
+                            store.change(List.of(
+                                    row.replacement(TransactionCodec.encode(erased)))); // fails only if it was removed
+                        }
+                    });
+        }
+        return ids;
+    }
+
+    /** Adds one that its author commits. */
+    void add(ChangeRequest request, Map<TargetId, TargetChange> changes) {
+        byte[] difference = TransactionCodec.encode(
+                new Transaction(0, request.created(), request.author(), "", IdempotencyKey.NONE, changes));
+        makeRoom(request.author(), difference.length, false);
+        if (!store.change(
+                List.of(requests.creation(request.id(), request), differences.creation(request.id(), difference)))) {
+            throw new IllegalStateException("there is a request " + request.id() + " already");
+        }
+    }
+
+    /**
+     * Refuses one more request that is beyond the bounds. Those that have ended make room for it, the oldest first.
+     *
+     * @param isProposal proposals have a room of their own, so that loops cannot keep people from asking
+     */
+    void makeRoom(String author, int bytes, boolean isProposal) {
+        if (bytes > BYTES_MAX) {
+            throw ChangeRequests.precondition("the difference has " + bytes + " bytes, and a change request at most "
+                    + BYTES_MAX + "; change less at once");
+        }
+        List<Stored> all = all();
+        if (all.stream()
+                        .filter(one ->
+                                one.status().isOpen() && one.request().author().equals(author))
+                        .count()
+                >= OPEN_OF_ONE_AUTHOR_MAX) {
+            throw full(
+                    author + " has " + OPEN_OF_ONE_AUTHOR_MAX + " open change requests; commit or withdraw one first");
+        }
+        for (Stored oldest : all.reversed()) {
+            boolean isOld = oldest.request().created().plus(KEPT).isBefore(clock.instant());
+            if (!isOld && hasRoomFor(bytes, isProposal)) {
+                break;
+            }
+            if (!isProposal && !oldest.status().isOpen()) {
+                remove(oldest);
+            }
+        }
+        if (!hasRoomFor(bytes, isProposal)) {
+            throw full("there are at most " + COUNT_MAX + " open change requests, with " + BYTES_TOGETHER_MAX
+                    + " bytes together; some have to be committed, rejected or withdrawn first");
+        }
+    }
+
+    private boolean hasRoomFor(int bytes, boolean isProposal) {
+        List<StoredRecord> all = isProposal
+                ? changeSets.submitted().all().stream().map(Submitted::record).toList()
+                : differences.rows().stream().map(Table.Row::record).toList();
+        return all.size() < COUNT_MAX
+                && all.stream().mapToLong(record -> record.value().length).sum() + bytes <= BYTES_TOGETHER_MAX;
+    }
+
+    private static FailureException full(String message) {
+        return new BlockedException(Check.APPROVAL, new Failure.FailedPrecondition(message));
+    }
+
+    /** Returns false if somebody else was faster. */
+    boolean replace(Stored stored, ChangeRequest next) {
+        List<RecordChange> changes = new ArrayList<>(List.of(stored.replacedBy(next)));
+        if (next.rejection().isPresent()) {
+            temporaryDraft(next).ifPresent(changes::add);
+        }
+        return store.change(changes);
+    }
+
+    /** Returns false if somebody else was faster. */
+    boolean remove(Stored stored) {
+        List<RecordChange> changes = new ArrayList<>(List.of(RecordChange.remove(stored.record())));
+        differences.find(stored.request().id()).map(Table.Row::removal).ifPresent(changes::add);
+        temporaryDraft(stored.request()).ifPresent(changes::add);
+        return store.change(changes);
+    }
+
+    private Optional<RecordChange> temporaryDraft(ChangeRequest request) {
+        return draft(request)
+                .filter(_ -> request.draft() != null && request.draft().isTemporary())
+                .map(RecordChange::remove);
+    }
+}

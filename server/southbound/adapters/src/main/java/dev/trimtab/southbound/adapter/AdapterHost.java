@@ -1,0 +1,322 @@
+package dev.trimtab.southbound.adapter;
+
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import dev.trimtab.adapter.kit.Access;
+import dev.trimtab.adapter.kit.Adapter;
+import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.AdapterModel;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.CacheFile;
+import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.target.AdapterAccess;
+import dev.trimtab.core.target.ConnectionSettings.Embedded;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs an adapter for as long as a connection uses it: once for each target, or once for all if it is shared. Two instances never have the
+ * same storage at the same time. Thread-safe.
+ */
+public final class AdapterHost implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(AdapterHost.class);
+    /** In the place of a target's name; no target can have it. */
+    private static final String SHARED = "_shared";
+    /** How long a connection with new settings waits for the one before it to close. */
+    private static final Duration HANDOVER = Duration.ofSeconds(5);
+    /** What adapters serve, by the model of their targets. */
+    private static final LoadingCache<LoadedModel, LoadedModel> ADAPTER_MODELS = CacheBuilder.newBuilder()
+            .weakKeys()
+            .softValues()
+            .build(CacheLoader.from(model -> AdapterModel.load(model.description())));
+
+    private final Adapters adapters;
+    private final AdapterConfig config;
+    private final Services services;
+    private final Map<String, Slot> slots = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    /**
+     * What adapters get of the server.
+     *
+     * @param generation see {@link Storage#generation}
+     */
+    public record Services(
+            Models models,
+            Targets targets,
+            RecordStore store,
+            long generation,
+            CredentialSource credentials,
+            DataKey key,
+            Runnable confirmLeadership) {}
+
+    public AdapterHost(Adapters adapters, AdapterConfig config, Services services) {
+        this.adapters = adapters;
+        this.config = config;
+        this.services = services;
+        adapters.onWithdrawn(adapter -> slots.values().forEach(slot -> slot.stop(adapter)));
+    }
+
+    /** One connection's use of an adapter. */
+    public final class Lease implements AutoCloseable {
+        private final TargetId target;
+        private final Embedded settings;
+        private final Access access;
+        private final Slot slot;
+
+        private Lease(TargetId target, Embedded settings, Slot slot) {
+            this.target = target;
+            this.settings = settings;
+            this.access = new ListedAccess(settings.access(), services.credentials());
+            this.slot = slot;
+        }
+
+        /** Starts the adapter unless it runs, and gives its name on the in-process transport. */
+        public String address() throws AdapterException {
+            return slot.enter(this);
+        }
+
+        @Override
+        public void close() {
+            slot.leave(this);
+        }
+    }
+
+    /** Starts nothing yet. */
+    public Lease lease(TargetId target, Embedded settings) throws AdapterException {
+        Adapter adapter = adapters.require(settings.name());
+        if (!adapter.serves(settings.model())) {
+            throw new AdapterException("adapter " + settings.name() + " does not serve model " + settings.model());
+        }
+        if (adapter.isShared() && !settings.options().isEmpty()) {
+            throw new AdapterException(
+                    "adapter " + settings.name() + " takes no options; the server's settings below adapters."
+                            + settings.name() + " count for all its targets");
+        }
+        ModelId model = settings.model();
+        String scope = adapter.isShared() ? SHARED + "-" + model.name() + "-" + model.version() : target.value();
+        return new Lease(
+                target,
+                settings,
+                slots.computeIfAbsent(settings.name() + "/" + scope, name -> new Slot(name, adapter.isShared())));
+    }
+
+    /** The place of one instance, with its storage and cache. */
+    private final class Slot {
+        private final String name;
+        private final boolean isShared;
+        /** Read without the lock by the adapter's own threads. */
+        private final Map<TargetId, List<Lease>> leases = new ConcurrentHashMap<>();
+
+        private @Nullable AdapterInstance instance;
+        private @Nullable Adapter code;
+
+        Slot(String name, boolean isShared) {
+            this.name = name;
+            this.isShared = isShared;
+        }
+
+        synchronized String enter(Lease lease) throws AdapterException {
+            awaitHandover(lease);
+            if (closed) {
+                throw new AdapterException("the server stops");
+            }
+            List<Lease> ofTarget = leases.computeIfAbsent(lease.target, _ -> new CopyOnWriteArrayList<>());
+            if (!ofTarget.contains(lease)) {
+                ofTarget.add(lease);
+            }
+            if (instance == null) {
+                code = adapters.require(lease.settings.name());
+                instance = start(code, lease);
+            }
+            return instance.address();
+        }
+
+        private void awaitHandover(Lease lease) throws AdapterException {
+            long end = System.nanoTime() + HANDOVER.toNanos();
+            try {
+                while (!isShared
+                        && leases.getOrDefault(lease.target, List.of()).stream()
+                                .anyMatch(other -> !other.settings.equals(lease.settings))) {
+                    if (end - System.nanoTime() <= 0) {
+                        throw new AdapterException("adapter " + lease.settings.name()
+                                + " is still busy with the target's earlier settings");
+                    }
+                    TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new AdapterException("the connection is closed", e);
+            }
+        }
+
+        private AdapterInstance start(Adapter adapter, Lease first) throws AdapterException {
+            Embedded settings = first.settings;
+            try {
+                LoadedModel model = ADAPTER_MODELS.getUnchecked(
+                        services.models().require(settings.model()).model());
+                var context = new Context(
+                        model,
+                        settings.options(),
+                        config.settings().getOrDefault(settings.name(), Map.of()),
+                        isShared ? new ListedAccess(AdapterAccess.NONE, services.credentials()) : first.access,
+                        target -> access(target, settings.name()),
+                        target -> embedded(target).map(Embedded::name).collect(Collectors.toSet()),
+                        new RecordStorage(services.store(), name, services.generation()),
+                        privateFolder(config.cache().resolve(name)),
+                        services.key(),
+                        AdapterHost.this::requireLeadership);
+                return new AdapterInstance(adapter, context);
+            } catch (IllegalArgumentException | IOException | FailureException e) {
+                throw new AdapterException("adapter " + settings.name() + " cannot start: " + e.getMessage(), e);
+            } catch (RuntimeException | LinkageError e) { // an adapter's fault concerns only its targets
+                var failure = new Failure.Internal(e);
+                log.atError()
+                        .addKeyValue("adapter", name)
+                        .addKeyValue("reference", failure.reference())
+                        .setCause(e)
+                        .log("an adapter cannot start");
+                throw new AdapterException("adapter " + settings.name() + " cannot start: " + e, e);
+            }
+        }
+
+        /** A shared adapter also checks the systems of targets that have not connected yet. A removed target has only its lease. */
+        private Access access(TargetId target, String adapter) {
+            return leases.getOrDefault(target, List.of()).stream()
+                    .map(lease -> lease.access)
+                    .reduce((_, newer) -> newer)
+                    .orElseGet(() -> new ListedAccess(configured(target, adapter::equals), services.credentials()));
+        }
+
+        synchronized void leave(Lease lease) {
+            leases.computeIfPresent(lease.target, (_, ofTarget) -> {
+                ofTarget.remove(lease);
+                return ofTarget.isEmpty() ? null : ofTarget;
+            });
+            if (leases.isEmpty()) {
+                stop();
+            }
+            notifyAll();
+        }
+
+        /** Its connections break, and start what takes its place. */
+        synchronized void stop(Adapter withdrawn) {
+            if (withdrawn.equals(code)) {
+                stop();
+            }
+        }
+
+        synchronized void stop() {
+            AdapterInstance running = instance;
+            instance = null;
+            code = null;
+            if (running != null) {
+                running.close();
+            }
+        }
+    }
+
+    /** What the adapters of a target that run inside the server may use; nothing if it has none. */
+    public Access access(TargetId target) {
+        return new ListedAccess(configured(target, _ -> true), services.credentials());
+    }
+
+    /** Access to what is listed, for the server's own use of an adapter's client. */
+    public static Access access(AdapterAccess listed, CredentialSource credentials) {
+        return new ListedAccess(listed, credentials);
+    }
+
+    private Stream<Embedded> embedded(TargetId target) {
+        return services.targets().settings(target).stream()
+                .flatMap(settings -> settings.backends().values().stream())
+                .flatMap(connection -> Stream.ofNullable(connection.adapter()));
+    }
+
+    private AdapterAccess configured(TargetId target, Predicate<String> adapter) {
+        return embedded(target)
+                .filter(embedded -> adapter.test(embedded.name()))
+                .map(Embedded::access)
+                .findFirst()
+                .orElse(AdapterAccess.NONE);
+    }
+
+    /** The cache has copies of private repositories and charts. */
+    private static Path privateFolder(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        }
+        return folder;
+    }
+
+    private record Context(
+            LoadedModel model,
+            Map<String, String> options,
+            Map<String, String> settings,
+            Access access,
+            Function<TargetId, Access> ofTargets,
+            Function<TargetId, Set<String>> adaptersOfTargets,
+            Storage storage,
+            Path cacheFolder,
+            DataKey key,
+            Fence fence)
+            implements AdapterContext {
+        @Override
+        public CacheFile encryptedFile(String name) {
+            return new EncryptedCacheFile(cacheFolder.resolve(name), key);
+        }
+
+        @Override
+        public Access access(TargetId target) {
+            return ofTargets.apply(target);
+        }
+
+        @Override
+        public Set<String> adapters(TargetId target) {
+            return adaptersOfTargets.apply(target);
+        }
+    }
+
+    private void requireLeadership() throws BackendUnavailableException {
+        try {
+            services.confirmLeadership().run();
+        } catch (FailureException _) {
+            throw new BackendUnavailableException("this node does not lead the cluster");
+        }
+    }
+
+    /** When it returns, no adapter writes to the store any more. */
+    @Override
+    public void close() {
+        closed = true;
+        slots.values().forEach(Slot::stop);
+    }
+}

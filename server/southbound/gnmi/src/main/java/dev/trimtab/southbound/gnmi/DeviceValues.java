@@ -1,0 +1,185 @@
+package dev.trimtab.southbound.gnmi;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.codec.CodecException;
+import dev.trimtab.codec.GnmiValues;
+import dev.trimtab.core.target.DeviceProfile;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Value;
+import dev.trimtab.proto.gnmi.Notification;
+import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.Update;
+import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import io.grpc.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** The operations of a Set as one device wants them, and the values that it answers with. */
+record DeviceValues(DevicePaths paths) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonWriter.Options WITHOUT_MODULES = new JsonWriter.Options(false, false, Content.CONFIG, 0);
+
+    /** @param json RFC 7951 */
+    @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
+    private record Written(Path path, byte[] json) {}
+
+    SetRequest.Builder operations(BackendChange change) {
+        SetRequest.Builder request = SetRequest.newBuilder();
+        for (Path path : change.deletes()) {
+            paths.parts(path, SchemaNode::config).forEach(node -> request.addDelete(paths.encode(node)));
+        }
+        for (BackendChange.Replacement one : change.replacements()) {
+            List<Written> parts = parts(one.path(), one.json());
+            if (paths.profile().lacks(one.path())) {
+                // What the value lacks must go too, and so must the other entries of a list.
+                Set<Path> replaced = parts.stream().map(Written::path).collect(Collectors.toSet());
+                paths.parts(one.path(), node -> node.config() && !replaced.contains(node.path()))
+                        .forEach(node -> request.addDelete(paths.encode(node)));
+            }
+            parts.forEach(part -> request.addReplace(update(part)));
+        }
+        for (BackendChange.Update one : change.updates()) {
+            parts(one.path(), one.json()).forEach(part -> request.addUpdate(update(part)));
+        }
+        return request;
+    }
+
+    /** The value itself, or for a root that the device lacks, each node and each entry at the top. */
+    private List<Written> parts(Path path, byte[] json) {
+        if (!paths.profile().lacks(path)) {
+            return List.of(new Written(path, json));
+        }
+        List<Written> parts = new ArrayList<>();
+        parse(json).forEachEntry((name, value) -> {
+            SchemaNode node = schema(Path.ROOT.child(new PathElement(name)));
+            if (node.keys().isEmpty()) {
+                parts.add(new Written(node.path(), bytes(value)));
+            } else {
+                value.forEach(entry -> parts.add(new Written(entry(node, entry), bytes(entry))));
+            }
+        });
+        return parts;
+    }
+
+    private static Path entry(SchemaNode list, JsonNode entry) {
+        Map<String, String> keys = new HashMap<>();
+        for (String key : list.keys()) {
+            JsonNode value = entry.has(key) ? entry.path(key) : entry.path(list.module() + ":" + key);
+            keys.put(key, value.asText());
+        }
+        return Path.ROOT.child(new PathElement(PathResolver.pathName(list), keys));
+    }
+
+    private Update.Builder update(Written written) {
+        boolean isPlain = paths.profile().encoding() == DeviceProfile.Encoding.JSON;
+        byte[] json = isPlain ? withoutModules(written) : written.json();
+        if (paths.profile().wrapsValues()) {
+            SchemaNode node = schema(written.path());
+            ObjectNode wrapped = JSON.createObjectNode();
+            boolean isEntry = !written.path().elements().getLast().keys().isEmpty();
+            wrapped.set(
+                    isPlain ? node.name() : node.qualifiedName(),
+                    isEntry ? JSON.createArrayNode().add(parse(json)) : parse(json));
+            json = bytes(wrapped);
+        }
+        return Update.newBuilder()
+                .setPath(paths.encode(written.path()))
+                .setVal(GnmiValues.encode(new Value.Json(json, !isPlain)));
+    }
+
+    private byte[] withoutModules(Written written) {
+        LoadedModel model = paths.model().get().orElseThrow(DeviceValues::outdated);
+        Instance at = PathResolver.resolve(model, written.path());
+        NormalizedNode node = TreeEdits.decode(model, at, new String(written.json(), StandardCharsets.UTF_8));
+        return JsonWriter.write(at.schema(), node, WITHOUT_MODULES, Visibility.ALL);
+    }
+
+    private SchemaNode schema(Path path) {
+        return paths.schema(path).orElseThrow(DeviceValues::outdated);
+    }
+
+    private static RuntimeException outdated() {
+        return Status.UNAVAILABLE
+                .withDescription("the target has got another model, or is removed")
+                .asRuntimeException();
+    }
+
+    /**
+     * What a device has told of its configuration or its state.
+     *
+     * @throws BackendRefusedException for an answer that is not understood: what it says may be somebody's configuration
+     */
+    List<Reading> readings(List<Notification> notifications, Path asked) throws BackendRefusedException {
+        List<Reading> readings = new ArrayList<>();
+        try {
+            for (Notification notification : notifications) {
+                for (Update update : notification.getUpdateList()) {
+                    Path path = paths.decode(notification.getPrefix(), update.getPath(), asked);
+                    readings.add(new Reading(path, unwrapped(path, GnmiValues.decode(update.getVal()))));
+                }
+            }
+        } catch (CodecException | UncheckedIOException e) {
+            throw new BackendRefusedException("the answer is not understood: " + e.getMessage());
+        }
+        return readings;
+    }
+
+    /** Such devices do not wrap what they stream. */
+    private Value unwrapped(Path path, Value value) {
+        if (!paths.profile().wrapsValues()
+                || path.isRoot()
+                || !(value instanceof Value.Json(byte[] json, boolean ietf))) {
+            return value;
+        }
+        JsonNode outer = parse(json);
+        PathElement last = path.elements().getLast();
+        if (!outer.isObject()
+                || outer.size() != 1
+                || !local(outer.fieldNames().next()).equals(local(last.name()))) {
+            return value;
+        }
+        JsonNode inner = outer.elements().next();
+        boolean isEntry = !last.keys().isEmpty() && inner.isArray() && inner.size() == 1;
+        return new Value.Json(bytes(isEntry ? inner.get(0) : inner), ietf);
+    }
+
+    private static String local(String name) {
+        return name.substring(name.indexOf(':') + 1);
+    }
+
+    private static JsonNode parse(byte[] json) {
+        try {
+            return JSON.reader()
+                    .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .readTree(json);
+        } catch (IOException e) {
+            throw new UncheckedIOException("a value is no JSON", e);
+        }
+    }
+
+    private static byte[] bytes(JsonNode json) {
+        return json.toString().getBytes(StandardCharsets.UTF_8);
+    }
+}

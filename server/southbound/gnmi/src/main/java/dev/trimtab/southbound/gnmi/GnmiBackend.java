@@ -1,0 +1,408 @@
+package dev.trimtab.southbound.gnmi;
+
+import com.google.protobuf.Timestamp;
+import dev.trimtab.codec.SetExtension;
+import dev.trimtab.core.port.action.ActionCall;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.instruments.trace.Applying;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.proto.gnmi.CapabilityRequest;
+import dev.trimtab.proto.gnmi.CapabilityResponse;
+import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.SetResponse;
+import dev.trimtab.proto.gnmi.ext.Extension;
+import dev.trimtab.proto.gnmi.ext.MasterArbitration;
+import dev.trimtab.proto.gnmi.ext.Uint128;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.AdapterFeatures;
+import dev.trimtab.proto.v1.ChangeMarks;
+import dev.trimtab.proto.v1.EffectsRequest;
+import dev.trimtab.proto.v1.PreviewRequest;
+import dev.trimtab.proto.v1.Release;
+import dev.trimtab.proto.v1.Reminder;
+import dev.trimtab.proto.v1.Transaction;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Inspection;
+import dev.trimtab.southbound.backend.ReportListener;
+import dev.trimtab.southbound.state.Observation;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One target's backend behind a connection. */
+final class GnmiBackend implements Backend {
+    private static final Logger log = LoggerFactory.getLogger(GnmiBackend.class);
+    /** How gRPC's libraries say that a message is too large. The same code also means "busy", which passes. */
+    private static final Pattern TOO_LARGE =
+            Pattern.compile("(?i)larger than max|exceeds maximum size|too (large|big|long)");
+
+    private static final Metadata.Key<String> REFUSAL =
+            Metadata.Key.of(SetExtension.REFUSAL_TRAILER, Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Somebody waits for a dry run, and it is of use without a preview. */
+    private static final Duration PREVIEW_TIMEOUT = Duration.ofSeconds(5);
+
+    private final TargetId target;
+    private final GnmiConnection connection;
+    private final DeviceValues values;
+    private final DeviceReader reader;
+    private final Duration timeout;
+    private final long messageBytesMax;
+    private volatile long sessionWithoutArbitration = -1;
+    private volatile Features features = Features.NONE;
+    private volatile boolean inspects;
+    private volatile Set<Path> actions = Set.of();
+    private volatile @Nullable Capabilities capabilities;
+
+    /** What the backend said in one session: its modules, or why it does not tell them. */
+    private record Capabilities(
+            long session, List<Module> modules, @Nullable String refusal) {}
+
+    GnmiBackend(DevicePaths paths, GnmiConnection connection, ConnectionSettings settings) {
+        this.target = paths.target();
+        this.values = new DeviceValues(paths);
+        this.reader = new DeviceReader(connection, values, settings.requestTimeout());
+        this.connection = connection;
+        this.timeout = settings.requestTimeout();
+        this.messageBytesMax = settings.messages().bytesMax();
+    }
+
+    @Override
+    public long session() {
+        return connection.session();
+    }
+
+    @Override
+    public String problem() {
+        return connection.problem();
+    }
+
+    @Override
+    public boolean arbitrates() {
+        return sessionWithoutArbitration != session();
+    }
+
+    @Override
+    public void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException {
+        try {
+            if (arbitrates()) {
+                setWithTerm(change);
+            } else {
+                call(request(change, false));
+            }
+        } catch (StatusRuntimeException e) {
+            throw translated(e);
+        }
+    }
+
+    /**
+     * UNIMPLEMENTED may have any cause, and a proxy says it while its backend restarts. A device counts as one without master arbitration
+     * only if it says so twice and then takes the same Set without the term, and only for this session.
+     */
+    private void setWithTerm(BackendChange change) throws BackendRefusedException {
+        long session = session();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try {
+                call(request(change, true));
+                return;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                    throw e;
+                }
+            }
+        }
+        call(request(change, false));
+        sessionWithoutArbitration = session;
+        log.atWarn()
+                .addKeyValue("target", target)
+                .log("the backend has no master arbitration: changes are sent without the term");
+    }
+
+    private void call(SetRequest request) throws BackendRefusedException {
+        if (request.getSerializedSize() > messageBytesMax) {
+            throw tooLarge(request, "connection/message-bytes-max is " + messageBytesMax);
+        }
+        SetResponse answer;
+        try {
+            answer = gNMIGrpc.newBlockingStub(Applying.traced(connection.channel()))
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .set(request);
+        } catch (StatusRuntimeException e) {
+            String reason = String.valueOf(e.getStatus().getDescription());
+            if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED
+                    && TOO_LARGE.matcher(reason).find()) {
+                throw tooLarge(request, reason);
+            }
+            throw e;
+        }
+        int operations = request.getDeleteCount() + request.getReplaceCount() + request.getUpdateCount();
+        // OK is for all operations or none. Some devices do not list them.
+        if (answer.getResponseCount() > 0 && answer.getResponseCount() != operations) {
+            throw Status.INTERNAL
+                    .withDescription("the answer names " + answer.getResponseCount() + " operations of " + operations)
+                    .asRuntimeException();
+        }
+    }
+
+    private static BackendRefusedException tooLarge(SetRequest request, String limit) {
+        return new BackendRefusedException("the Set has " + request.getSerializedSize()
+                + " bytes, more than the backend takes (" + limit + "). Make the change smaller, or for a device set"
+                + " connection/message-bytes-max and connection/send-in-parts");
+    }
+
+    private SetRequest request(BackendChange change, boolean withTerm) {
+        SetRequest.Builder request = values.operations(change);
+        values.paths().prefix().ifPresent(request::setPrefix);
+        BackendChange.Reminder reminder = change.reminder();
+        if (reminder != null) {
+            Reminder.Builder message = Reminder.newBuilder().setDifference(reminder.isDifference());
+            reminder.earlier().forEach(back -> message.addEarlier(values.operations(back)));
+            request.addExtension(SetExtension.of(message.build()));
+        }
+        BackendChange.Origin origin = change.origin();
+        if (origin != null) {
+            Instant time = origin.time();
+            request.addExtension(SetExtension.of(Transaction.newBuilder()
+                    .setNumber(origin.transaction())
+                    .setAuthor(origin.author())
+                    .setComment(origin.comment())
+                    .setTime(Timestamp.newBuilder()
+                            .setSeconds(time.getEpochSecond())
+                            .setNanos(time.getNano()))
+                    .build()));
+        }
+        BackendChange.Marks marks = change.marks();
+        if (marks != null) {
+            request.addExtension(SetExtension.of(ChangeMarks.newBuilder()
+                    .setName(marks.name())
+                    .setUndo(marks.isUndo())
+                    .setUnconfirmed(marks.isUnconfirmed())
+                    .setRevision(marks.revision())
+                    .build()));
+        }
+        if (withTerm) {
+            request.addExtension(Extension.newBuilder()
+                    .setMasterArbitration(MasterArbitration.newBuilder()
+                            .setElectionId(Uint128.newBuilder().setLow(change.term()))));
+        }
+        return request.build();
+    }
+
+    @Override
+    public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
+        return read(at, GetRequest.DataType.CONFIG);
+    }
+
+    @Override
+    public List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
+        return read(at, GetRequest.DataType.STATE);
+    }
+
+    @Override
+    public void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {
+        var change = new BackendChange(term, deletes ? List.of(Path.ROOT) : List.of(), List.of(), List.of());
+        try {
+            call(request(change, true).toBuilder()
+                    .addExtension(SetExtension.of(Release.getDefaultInstance()))
+                    .build());
+        } catch (StatusRuntimeException e) {
+            throw translated(e);
+        }
+    }
+
+    private List<Reading> read(Path at, GetRequest.DataType type)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<Reading> readings = new ArrayList<>();
+        if (values.paths().profile().lacks(at)) {
+            tryModules();
+        }
+        for (var part : values.paths().parts(at, node -> node.config() && hasModuleOf(node))) {
+            readings.addAll(reader.read(part, type));
+        }
+        return readings;
+    }
+
+    private void tryModules() throws BackendUnavailableException {
+        try {
+            modules();
+        } catch (BackendRefusedException _) {
+            // A device without Capabilities is asked for everything.
+        }
+    }
+
+    /** Also true while the device has not told its modules. */
+    private boolean hasModuleOf(SchemaNode node) {
+        Capabilities known = capabilities;
+        return known == null
+                || known.modules().isEmpty()
+                || known.modules().stream().anyMatch(module -> module.name().equals(node.module()));
+    }
+
+    @Override
+    public synchronized List<Module> modules() throws BackendRefusedException, BackendUnavailableException {
+        long session = session();
+        Capabilities known = capabilities;
+        if (known == null || session == 0 || known.session() != session) {
+            try {
+                known = new Capabilities(session, askForModules(), null);
+            } catch (BackendRefusedException e) {
+                known = new Capabilities(session, List.of(), String.valueOf(e.getMessage()));
+            }
+            capabilities = known;
+        }
+        String refusal = known.refusal();
+        if (refusal != null) {
+            throw new BackendRefusedException(refusal);
+        }
+        return known.modules();
+    }
+
+    private List<Module> askForModules() throws BackendRefusedException, BackendUnavailableException {
+        try {
+            CapabilityResponse answer = gNMIGrpc.newBlockingStub(connection.channel())
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .capabilities(CapabilityRequest.getDefaultInstance());
+            features = SetExtension.features(answer.getExtensionList())
+                    .map(told -> new Features(
+                            told.getEachTransaction(),
+                            told.getPreview(),
+                            told.getEffects(),
+                            told.getDefersEffects(),
+                            told.getDeliveries()))
+                    .orElse(Features.NONE);
+            inspects = SetExtension.features(answer.getExtensionList())
+                    .filter(AdapterFeatures::getInspect)
+                    .isPresent();
+            actions = GnmiActions.offered(answer);
+            return answer.getSupportedModelsList().stream()
+                    .map(model -> new Module(model.getName(), model.getVersion()))
+                    .toList();
+        } catch (StatusRuntimeException e) {
+            throw translated(e);
+        }
+    }
+
+    @Override
+    public Features features() {
+        return features;
+    }
+
+    @Override
+    public Optional<Set<Path>> actions() {
+        return capabilities == null ? Optional.empty() : Optional.of(actions);
+    }
+
+    @Override
+    public String call(Path action, ActionCall call) {
+        return new GnmiActions(connection).call(action, call);
+    }
+
+    @Override
+    public Optional<Inspection> inspection() {
+        return inspects ? Optional.of(new GnmiInspection(target, connection)) : Optional.empty();
+    }
+
+    @Override
+    public List<SystemPreview> preview(BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        SetRequest set = request(change, false);
+        try {
+            var answer = gNMIGrpc.newBlockingStub(connection.channel())
+                    .withDeadlineAfter(PREVIEW_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .get(GetRequest.newBuilder()
+                            .setPrefix(set.getPrefix())
+                            .addExtension(SetExtension.of(
+                                    PreviewRequest.newBuilder().setSet(set).build()))
+                            .build());
+            return SetExtension.previewResponse(answer.getExtensionList()).stream()
+                    .flatMap(preview -> preview.getSystemsList().stream())
+                    .map(system -> new SystemPreview(system.getName(), system.getText(), system.getRefused()))
+                    .toList();
+        } catch (StatusRuntimeException e) {
+            throw translated(e);
+        }
+    }
+
+    @Override
+    public Optional<List<SystemEffect>> effects(
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
+        return new GnmiEffects(connection)
+                .ask(EffectsRequest.newBuilder()
+                        .setBase(base)
+                        .setToBefore(request(toBefore, false))
+                        .setChange(request(change, false))
+                        .setUndo(isUndo)
+                        .build());
+    }
+
+    @Override
+    public void follow(Path path, ReportListener follower) {
+        var parts = values.paths().parts(path, node -> Observation.hasState(node) && hasModuleOf(node));
+        if (!parts.isEmpty()) {
+            connection.report(channel -> new Reports(values, path, parts, follower).begin(channel));
+        }
+    }
+
+    private static boolean isRepeated(@Nullable Metadata trailers) {
+        return trailers != null && SetExtension.REFUSAL_REPEATED.equals(trailers.get(REFUSAL));
+    }
+
+    /** Throws what the status means to the reconciler: refused for good, or to be tried again. */
+    static BackendUnavailableException translated(StatusRuntimeException e) throws BackendRefusedException {
+        Status status = e.getStatus();
+        String reason = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
+        Metadata trailers = e.getTrailers();
+        if (status.getCode() == Status.Code.UNAVAILABLE
+                && trailers != null
+                && SetExtension.REFUSAL_UNFINISHED.equals(trailers.get(REFUSAL))) {
+            return BackendUnavailableException.unfinished(reason);
+        }
+        return switch (status.getCode()) {
+            case INVALID_ARGUMENT,
+                    NOT_FOUND,
+                    ALREADY_EXISTS,
+                    PERMISSION_DENIED,
+                    FAILED_PRECONDITION,
+                    ABORTED,
+                    OUT_OF_RANGE,
+                    UNIMPLEMENTED -> throw new BackendRefusedException(reason, isRepeated(trailers));
+            case UNAUTHENTICATED ->
+                new BackendUnavailableException("the backend does not accept the server's credentials: " + reason);
+            case UNKNOWN -> {
+                if (status.getCause() == null) { // the backend's own answer: servers in Go give it for any plain error
+                    throw new BackendRefusedException(reason);
+                }
+                yield new BackendUnavailableException(reason, true);
+            }
+            case CANCELLED, DEADLINE_EXCEEDED -> new BackendUnavailableException(reason, true);
+            case UNAVAILABLE -> // of a broken connection, or the backend's own answer
+                new BackendUnavailableException(
+                        reason, status.getCause() != null || reason.startsWith("Network closed"));
+            case OK, RESOURCE_EXHAUSTED, INTERNAL, DATA_LOSS -> new BackendUnavailableException(reason);
+        };
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

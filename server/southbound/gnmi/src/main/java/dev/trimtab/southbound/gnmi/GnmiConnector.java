@@ -1,0 +1,54 @@
+package dev.trimtab.southbound.gnmi;
+
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.adapter.AdapterHost;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Connector;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+
+/** Speaks gNMI to each target's backend. Thread-safe. */
+public final class GnmiConnector implements Connector {
+    private final CredentialSource credentials;
+    private final int messageBytesMax;
+    private final AdapterHost adapters;
+    private final Function<TargetId, Optional<LoadedModel>> models;
+    private final TlsContexts contexts = new TlsContexts();
+    /** One thread for the reports of all backends: however many there are, the others have the processors for changes. */
+    private final Executor reports = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("trimtab-reports").factory());
+
+    /**
+     * A connector.
+     *
+     * @param messageBytesMax largest answer taken from a backend
+     * @param models gives the present model of a target
+     */
+    public GnmiConnector(
+            CredentialSource credentials,
+            int messageBytesMax,
+            AdapterHost adapters,
+            Function<TargetId, Optional<LoadedModel>> models) {
+        this.models = models;
+        this.adapters = adapters;
+        this.credentials = credentials;
+        this.messageBytesMax = messageBytesMax;
+    }
+
+    @Override
+    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
+        ConnectionSettings.Embedded adapter = settings.adapter();
+        Dialer dialer = adapter == null
+                ? new NetworkDialer(settings, contexts, credentials, messageBytesMax, reports)
+                : new InProcessDialer(adapters, target, adapter, reports);
+        var connection = new GnmiConnection(dialer, onSession);
+        connection.dial();
+        return new GnmiBackend(
+                new DevicePaths(target, settings.profile(), () -> models.apply(target)), connection, settings);
+    }
+}

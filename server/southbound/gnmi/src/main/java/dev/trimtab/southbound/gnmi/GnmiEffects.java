@@ -1,0 +1,61 @@
+package dev.trimtab.southbound.gnmi;
+
+import dev.trimtab.codec.SetExtension;
+import dev.trimtab.core.command.DestructiveEffect.Kind;
+import dev.trimtab.model.Path;
+import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.GetResponse;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.DestructiveEffect;
+import dev.trimtab.proto.v1.EffectsRequest;
+import dev.trimtab.southbound.backend.Backend.SystemEffect;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Asks an adapter for the destructive effects of a change. */
+record GnmiEffects(GnmiConnection connection) {
+    /** The answer to a commit waits for it. The adapter calls no system, but may have to read a whole configuration. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** Empty if the adapter does not remember the request's base. */
+    Optional<List<SystemEffect>> ask(EffectsRequest request)
+            throws BackendRefusedException, BackendUnavailableException {
+        // The audit log needs the answer, also if the client of the commit has left.
+        Context caller = Context.current().fork();
+        Context before = caller.attach();
+        try {
+            GetResponse answer = gNMIGrpc.newBlockingStub(connection.channel())
+                    .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .get(GetRequest.newBuilder()
+                            .setPrefix(request.getChange().getPrefix())
+                            .addExtension(SetExtension.of(request))
+                            .build());
+            return SetExtension.effectsResponse(answer.getExtensionList())
+                    .filter(response -> !response.getBaseUnknown())
+                    .map(response -> response.getEffectsList().stream()
+                            .map(GnmiEffects::effect)
+                            .toList());
+        } catch (StatusRuntimeException e) {
+            throw GnmiBackend.translated(e);
+        } catch (RuntimeException e) {
+            throw new BackendUnavailableException("the adapter's answer cannot be read: " + e.getMessage());
+        } finally {
+            caller.detach(before);
+        }
+    }
+
+    private static SystemEffect effect(DestructiveEffect told) {
+        Kind kind = Arrays.stream(Kind.values())
+                .filter(known -> known.toString().equals(told.getKind()))
+                .findFirst()
+                .orElse(Kind.UNKNOWN);
+        return new SystemEffect(told.getSystem(), kind, Path.parse(told.getPath()), told.getText());
+    }
+}

@@ -1,0 +1,96 @@
+package dev.trimtab.southbound.gnmi;
+
+import dev.trimtab.codec.SetExtension;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Violation;
+import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.InspectRequest;
+import dev.trimtab.proto.v1.InspectRequest.Purpose;
+import dev.trimtab.proto.v1.InspectResponse;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Inspection;
+import dev.trimtab.southbound.backend.Inspection.Discovery;
+import dev.trimtab.southbound.diff.Difference;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Asks an adapter about its systems, in the extension of a Get. */
+final class GnmiInspection implements Inspection {
+    /** The adapter reads all that a system has. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private final TargetId target;
+    private final GnmiConnection connection;
+
+    GnmiInspection(TargetId target, GnmiConnection connection) {
+        this.target = target;
+        this.connection = connection;
+    }
+
+    @Override
+    public List<Difference> drift() throws BackendRefusedException, BackendUnavailableException {
+        return ask(Purpose.PURPOSE_DRIFT, "").getDifferencesList().stream()
+                .map(one -> new Difference(Path.parse(one.getPath()), one.getFound(), one.getIntended()))
+                .toList();
+    }
+
+    @Override
+    public void prepareCorrection() throws BackendRefusedException, BackendUnavailableException {
+        ask(Purpose.PURPOSE_PREPARE_CORRECTION, "");
+    }
+
+    @Override
+    public Discovery discover(String present) throws BackendRefusedException, BackendUnavailableException {
+        InspectResponse answer = ask(Purpose.PURPOSE_DISCOVER, present);
+        List<Violation> leftOut = answer.getLeftOutList().stream()
+                .map(one -> new Violation(Path.parse(one.getPath()), one.getRule(), null, one.getMessage(), null))
+                .toList();
+        Map<Path, Path> standIns = new HashMap<>();
+        answer.getStandInsMap().forEach((entry, node) -> standIns.put(Path.parse(entry), Path.parse(node)));
+        return new Discovery(answer.getConfiguration(), leftOut, Set.copyOf(answer.getSeparableList()), standIns);
+    }
+
+    @Override
+    public String progress() throws BackendUnavailableException {
+        try {
+            return ask(Purpose.PURPOSE_PROGRESS, "").getProgress();
+        } catch (BackendRefusedException _) {
+            return ""; // an older adapter does not know the question
+        }
+    }
+
+    @Override
+    public void prepareImport(String imported) throws BackendRefusedException, BackendUnavailableException {
+        ask(Purpose.PURPOSE_PREPARE_IMPORT, imported);
+    }
+
+    private InspectResponse ask(Purpose purpose, String configuration)
+            throws BackendRefusedException, BackendUnavailableException {
+        var request = GetRequest.newBuilder()
+                .addExtension(SetExtension.of(InspectRequest.newBuilder()
+                        .setPurpose(purpose)
+                        .setConfiguration(configuration)
+                        .build()));
+        request.getPrefixBuilder().setTarget(target.value());
+        try {
+            var stub = gNMIGrpc.newBlockingStub(connection.channel());
+            // An import takes as long as the system is large. The connection's keep-alive finds an adapter that has
+            // died.
+            boolean isImport = purpose == Purpose.PURPOSE_DISCOVER || purpose == Purpose.PURPOSE_PREPARE_IMPORT;
+            var answer = (isImport ? stub : stub.withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
+                    .get(request.build());
+            return SetExtension.inspectResponse(answer.getExtensionList())
+                    .orElseThrow(() -> new BackendRefusedException("the adapter does not inspect its systems"));
+        } catch (StatusRuntimeException e) {
+            throw GnmiBackend.translated(e);
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package dev.trimtab.southbound.gnmi;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.codec.CodecException;
+import dev.trimtab.codec.GnmiPrefix;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.proto.gnmi.Notification;
+import dev.trimtab.proto.gnmi.SubscribeRequest;
+import dev.trimtab.proto.gnmi.SubscribeResponse;
+import dev.trimtab.proto.gnmi.Subscription;
+import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.SubscriptionMode;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.ReportListener;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One subscription that a backend fills until one of the two ends it. The next message is only taken when the last one has been dealt with, so
+ * that a backend that reports more than that has to wait.
+ */
+final class Reports implements ClientResponseObserver<SubscribeRequest, SubscribeResponse> {
+    private static final Logger log = LoggerFactory.getLogger(Reports.class);
+    /** What a device says that will answer the same question in the same way again. */
+    private static final Set<Status.Code> FOR_GOOD = Set.of(Status.Code.UNIMPLEMENTED, Status.Code.INVALID_ARGUMENT);
+
+    private final TargetId target;
+    private final DeviceValues values;
+    private final Path path;
+    private final List<Path> parts;
+    private final ReportListener follower;
+    private final boolean namesOrigin;
+    private @Nullable Channel channel;
+    private @Nullable ClientCallStreamObserver<SubscribeRequest> request;
+    private boolean hasTold;
+    private boolean replaced;
+
+    /** @param parts what to ask for in the place of {@code path} */
+    Reports(DeviceValues values, Path path, List<Path> parts, ReportListener follower) {
+        this(values, path, parts, follower, false);
+    }
+
+    private Reports(DeviceValues values, Path path, List<Path> parts, ReportListener follower, boolean namesOrigin) {
+        this.values = values;
+        this.target = values.paths().target();
+        this.path = path;
+        this.parts = parts;
+        this.follower = follower;
+        this.namesOrigin = namesOrigin;
+    }
+
+    void begin(Channel on) {
+        channel = on;
+        DevicePaths paths = values.paths();
+        var list = SubscriptionList.newBuilder()
+                .setMode(SubscriptionList.Mode.STREAM)
+                .setEncoding(paths.encoding());
+        paths.prefix().ifPresent(list::setPrefix);
+        if (namesOrigin) {
+            list.getPrefixBuilder().setOrigin(GnmiPrefix.NATIVE_ORIGIN);
+        }
+        parts.forEach(part -> list.addSubscription(Subscription.newBuilder()
+                .setPath(paths.encode(part))
+                .setMode(path.isRoot() ? SubscriptionMode.TARGET_DEFINED : SubscriptionMode.ON_CHANGE)));
+        gNMIGrpc.newStub(on)
+                .subscribe(this)
+                .onNext(SubscribeRequest.newBuilder().setSubscribe(list).build());
+    }
+
+    @Override
+    public void beforeStart(ClientCallStreamObserver<SubscribeRequest> call) {
+        request = call;
+        call.disableAutoRequestWithInitial(1);
+    }
+
+    @Override
+    public void onNext(SubscribeResponse response) {
+        if (response.hasUpdate()) {
+            hasTold = true;
+            tell(response.getUpdate());
+        } else if (response.getSyncResponse()
+                && !hasTold
+                && !namesOrigin
+                && values.paths().mayWantOrigin()) {
+            // Some devices find nothing where the origin is left out, though that means the same.
+            replaced = true;
+            requireNonNull(request).cancel("asked again with an origin", null);
+            new Reports(values, path, parts, follower, true).begin(requireNonNull(channel));
+            return;
+        }
+        requireNonNull(request).request(1);
+    }
+
+    private void tell(Notification notification) {
+        try {
+            List<Path> gone = notification.getDeleteList().stream()
+                    .map(deleted -> values.paths().decode(notification.getPrefix(), deleted, path))
+                    .toList();
+            follower.told(gone, values.readings(List.of(notification), path));
+        } catch (BackendRefusedException | CodecException e) {
+            log.atWarn().addKeyValue("target", target).setCause(e).log("a report is not understood");
+        }
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+        if (!replaced) {
+            Status status = Status.fromThrowable(failure);
+            log.atInfo()
+                    .addKeyValue("target", target)
+                    .addKeyValue("path", path)
+                    .addKeyValue("reason", status)
+                    .log("the backend reports nothing more");
+            follower.ended(FOR_GOOD.contains(status.getCode()));
+        }
+    }
+
+    @Override
+    public void onCompleted() {
+        follower.ended(false);
+    }
+}

@@ -1,0 +1,250 @@
+package dev.trimtab.southbound.gnmi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import dev.trimtab.proto.gnmi.Notification;
+import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.SetResponse;
+import dev.trimtab.proto.gnmi.SubscribeRequest;
+import dev.trimtab.proto.gnmi.SubscribeResponse;
+import dev.trimtab.proto.gnmi.TypedValue;
+import dev.trimtab.proto.gnmi.Update;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.ReportListener;
+import io.grpc.Server;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A device as some are: it has no Get, does not list what a Set did, leaves subscriptions open, and wants an origin. */
+class GnmiBackendTest {
+    private static final Path PORT = Path.parse("/interfaces/interface[name=eth0]");
+
+    private static final Reading MTU = new Reading(PORT.child("config").child("mtu"), new Value.Uint(9000));
+
+    private final List<SetRequest> sets = new CopyOnWriteArrayList<>();
+    private volatile boolean subscribes = true;
+    private volatile Function<SetRequest, Status> judge = _ -> Status.OK;
+    private Server device;
+    private Backend backend;
+
+    private final class Device extends gNMIGrpc.gNMIImplBase {
+        @Override
+        public void set(SetRequest request, StreamObserver<SetResponse> answer) {
+            sets.add(request);
+            Status status = judge.apply(request);
+            if (!status.isOk()) {
+                answer.onError(status.asRuntimeException());
+                return;
+            }
+            answer.onNext(SetResponse.getDefaultInstance());
+            answer.onCompleted();
+        }
+
+        @Override
+        public StreamObserver<SubscribeRequest> subscribe(StreamObserver<SubscribeResponse> answer) {
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(SubscribeRequest request) {
+                    if (!subscribes) {
+                        answer.onError(Status.UNIMPLEMENTED.asRuntimeException());
+                        return;
+                    }
+                    if (request.getSubscribe().getPrefix().getOrigin().isEmpty()) {
+                        answer.onNext(SubscribeResponse.newBuilder()
+                                .setSyncResponse(true)
+                                .build());
+                        return;
+                    }
+                    answer.onNext(SubscribeResponse.newBuilder()
+                            .setUpdate(Notification.newBuilder()
+                                    .setPrefix(GnmiPaths.encode(PORT, "openconfig"))
+                                    .addUpdate(Update.newBuilder()
+                                            .setPath(GnmiPaths.encode(Path.parse("/config/mtu")))
+                                            .setVal(TypedValue.newBuilder().setUintVal(9000))))
+                            .build());
+                    answer.onNext(
+                            SubscribeResponse.newBuilder().setSyncResponse(true).build());
+                }
+
+                @Override
+                public void onError(Throwable t) {}
+
+                @Override
+                public void onCompleted() {}
+            };
+        }
+    }
+
+    @BeforeEach
+    void connect() throws IOException {
+        device = device(0);
+        var settings = new ConnectionSettings(
+                List.of("127.0.0.1"),
+                device.getPort(),
+                ConnectionSettings.Security.NONE,
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(20),
+                false,
+                ConnectionSettings.Drift.DEFAULT,
+                ConnectionSettings.Messages.UNBOUNDED);
+        backend = new GnmiConnector(CredentialSource.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
+                .connect(new TargetId("leaf"), settings, () -> {});
+        await().until(() -> backend.session() > 0);
+    }
+
+    private Server device(int port) throws IOException {
+        return NettyServerBuilder.forPort(port)
+                .maxInboundMessageSize(100_000)
+                .addService(new Device())
+                .build()
+                .start();
+    }
+
+    @AfterEach
+    void close() {
+        backend.close();
+        device.shutdownNow();
+    }
+
+    @Test
+    void changeIsConfirmedThoughTheAnswerListsNothing() throws Exception {
+        var update = new BackendChange.Update(PORT, "{}".getBytes(StandardCharsets.UTF_8));
+
+        backend.set(new BackendChange(1, List.of(PORT.child("config")), List.of(), List.of(update)));
+
+        assertThat(sets).singleElement().satisfies(set -> {
+            assertThat(set.getDeleteCount()).isOne();
+            assertThat(set.getUpdate(0).getPath()).isEqualTo(GnmiPaths.encode(PORT));
+            assertThat(set.getReplaceCount()).isZero();
+        });
+    }
+
+    private static BackendChange change(int bytes) {
+        return new BackendChange(1, List.of(), List.of(), List.of(new BackendChange.Update(PORT, new byte[bytes])));
+    }
+
+    @Test
+    void answerWithTheCodeUnknownIsARefusal() {
+        judge = _ -> Status.UNKNOWN.withDescription("vlan 5000 is out of range");
+
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(() -> backend.set(change(2)))
+                .withMessage("vlan 5000 is out of range");
+    }
+
+    @Test
+    void setAboveTheMessageLimitIsRefusedAndABusyDeviceIsNot() {
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(() -> backend.set(change(200_000)))
+                .withMessageContainingAll("more than the backend takes", "100000", "send-in-parts");
+
+        judge = _ -> Status.RESOURCE_EXHAUSTED.withDescription("too many sessions");
+        assertThatExceptionOfType(BackendUnavailableException.class).isThrownBy(() -> backend.set(change(2)));
+    }
+
+    @Test
+    void unimplementedForAnotherCauseLeavesMasterArbitrationOn() throws Exception {
+        judge = _ -> Status.UNIMPLEMENTED.withDescription("this path is not supported");
+        assertThatExceptionOfType(BackendRefusedException.class).isThrownBy(() -> backend.set(change(2)));
+        sets.clear();
+        judge = _ -> sets.size() == 1 ? Status.UNIMPLEMENTED : Status.OK; // a proxy, once
+
+        backend.set(change(2));
+
+        assertThat(backend.arbitrates()).isTrue();
+        assertThat(sets).allMatch(set -> set.getExtension(0).hasMasterArbitration());
+    }
+
+    @Test
+    void deviceWithoutMasterArbitrationGetsSetsWithoutTheTerm() throws Exception {
+        judge = set -> set.getExtensionCount() > 0 ? Status.UNIMPLEMENTED : Status.OK;
+        backend.set(change(2));
+        sets.clear();
+
+        backend.set(change(2));
+
+        assertThat(backend.arbitrates()).isFalse();
+        assertThat(sets).singleElement().matches(set -> set.getExtensionCount() == 0);
+    }
+
+    @Test
+    void configurationIsReadWithASubscriptionWhereThereIsNoGet() throws Exception {
+        assertThat(backend.read(PORT)).containsExactly(MTU);
+    }
+
+    @Test
+    void whatTheDeviceReportsIsFollowedUntilTheConnectionEndsAndInTheNextOne() throws IOException {
+        int port = device.getPort();
+        Listener first = follow();
+        await().untilAsserted(() -> assertThat(first.told).containsExactly(MTU));
+        device.shutdownNow();
+        await().until(() -> first.end.isDone() && backend.session() == 0);
+        assertThat(follow().end.join()).isFalse();
+
+        device = device(port);
+        await().until(() -> backend.session() > 0);
+
+        Listener next = follow();
+        await().untilAsserted(() -> assertThat(next.told).containsExactly(MTU));
+    }
+
+    @Test
+    void deviceWithoutSubscriptionsIsKnownToReportNothing() {
+        subscribes = false;
+
+        assertThat(follow().end.join()).isTrue();
+    }
+
+    private Listener follow() {
+        var listener = new Listener();
+        backend.follow(Path.ROOT, listener);
+        return listener;
+    }
+
+    private static final class Listener implements ReportListener {
+        final List<Reading> told = new CopyOnWriteArrayList<>();
+        final CompletableFuture<Boolean> end = new CompletableFuture<>();
+
+        @Override
+        public void told(List<Path> gone, List<Reading> news) {
+            told.addAll(news);
+        }
+
+        @Override
+        public void ended(boolean refused) {
+            end.complete(refused);
+        }
+    }
+
+    @Test
+    void deviceThatTellsNothingRefusesToBeRead() {
+        subscribes = false;
+
+        assertThatExceptionOfType(BackendRefusedException.class).isThrownBy(() -> backend.read(PORT));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.trimtab.southbound.netconf;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.Credentials;
+import dev.trimtab.connections.CredentialsException;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.southbound.netconf.session.NetconfSession;
+import dev.trimtab.southbound.netconf.session.SshDialer;
+import java.io.IOException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Opens sessions to one device, each with the credentials as they are at that moment. Thread-safe. */
+record DeviceDialer(Supplier<SshDialer> ssh, ConnectionSettings settings, CredentialSource source, int replyBytesMax) {
+    /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
+    NetconfSession open() throws IOException {
+        var failure = new IOException("there is no address");
+        for (String address : settings.addresses()) {
+            try {
+                return new NetconfSession(
+                        ssh.get().open(address, settings.port(), credentials(), settings.connectTimeout()),
+                        requireNonNull(settings.netconf()).offersBase11(),
+                        settings.requestTimeout(),
+                        replyBytesMax);
+            } catch (IOException | RuntimeException e) {
+                failure = new IOException(address + ", port " + settings.port() + ": " + e.getMessage(), e);
+            }
+        }
+        throw failure;
+    }
+
+    /** Changes when the login does. */
+    int loginVersion() {
+        try {
+            return Stream.of("username", "password", "ssh-privatekey")
+                    .map(credentials()::text)
+                    .toList()
+                    .hashCode();
+        } catch (CredentialsException _) {
+            return 0;
+        }
+    }
+
+    private Credentials credentials() {
+        return source.named(requireNonNull(settings.security().credentials()));
+    }
+}

@@ -1,0 +1,66 @@
+package dev.trimtab.southbound.netconf;
+
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.netconf.session.NetconfSession;
+import dev.trimtab.southbound.netconf.session.RpcException;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The locks that a session holds, and the edits in the candidate that they cover. Not thread-safe. */
+final class Locks {
+    private final NetconfSession session;
+    private final LostSession.Earlier earlier;
+    private final Deque<String> held = new ArrayDeque<>();
+    private boolean isDirty;
+
+    Locks(NetconfSession session, LostSession.Earlier earlier) {
+        this.session = session;
+        this.earlier = earlier;
+    }
+
+    /** A device refuses the lock of a candidate with edits of others, too: RFC 6241, section 7.5. */
+    void take(String datastore) throws IOException, BackendRefusedException, BackendUnavailableException {
+        try {
+            session.run("<lock><target><" + datastore + "/></target></lock>");
+            held.push(datastore);
+        } catch (RpcException e) {
+            String reason = "the " + datastore + " datastore cannot be locked"
+                    + e.holder().map(id -> ", session " + id + " has it").orElse("") + ": " + e.getMessage();
+            if (e.tag().matches("access-denied|operation-not-supported|unknown-element")) {
+                throw new BackendRefusedException(reason);
+            }
+            if (e.holder().isPresent()) {
+                earlier.kill(session, e.holder().orElseThrow());
+            }
+            throw BackendUnavailableException.unfinished(reason);
+        }
+    }
+
+    /** Says whether the candidate may differ from running. */
+    void setDirty(boolean mayDiffer) {
+        isDirty = mayDiffer;
+    }
+
+    void release(String datastore) throws IOException, RpcException {
+        if (held.remove(datastore)) {
+            session.run("<unlock><target><" + datastore + "/></target></unlock>");
+        }
+    }
+
+    /** Discards and unlocks. If that fails it ends the session, which has the device do it. */
+    void releaseAll() {
+        try {
+            if (isDirty && held.contains("candidate")) {
+                session.run("<discard-changes/>");
+            }
+            isDirty = false;
+            while (!held.isEmpty()) {
+                release(held.element());
+            }
+        } catch (IOException | RpcException e) {
+            session.end("the device did not discard or unlock: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package dev.trimtab.southbound.netconf;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.trimtab.core.port.action.ActionCall;
+import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.ReportListener;
+import dev.trimtab.southbound.backend.RollbackTimer;
+import dev.trimtab.southbound.netconf.data.DataNode;
+import dev.trimtab.southbound.netconf.data.JsonData;
+import dev.trimtab.southbound.netconf.data.SubtreeFilter;
+import dev.trimtab.southbound.netconf.data.UnwritableException;
+import dev.trimtab.southbound.netconf.data.XmlData;
+import dev.trimtab.southbound.netconf.session.RpcException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One target's device behind a connection. */
+final class NetconfBackend implements Backend {
+    private final NetconfConnection connection;
+    private final Supplier<XmlData> codec;
+    private final NetconfProfile profile;
+    private volatile @Nullable StatePoller poller;
+
+    NetconfBackend(NetconfConnection connection, Supplier<XmlData> codec, NetconfProfile profile) {
+        this.connection = connection;
+        this.codec = codec;
+        this.profile = profile;
+    }
+
+    @Override
+    public long session() {
+        return connection.live().map(NetconfConnection.Live::number).orElse(0L);
+    }
+
+    @Override
+    public String problem() {
+        return connection.problem();
+    }
+
+    @Override
+    public boolean arbitrates() {
+        return false;
+    }
+
+    @Override
+    public void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException {
+        change(connection.require().datastores(), change, null);
+    }
+
+    private void change(Datastores datastores, BackendChange change, @Nullable Duration within)
+            throws BackendRefusedException, BackendUnavailableException {
+        try {
+            datastores.change(codec.get(), change, within);
+        } catch (UnwritableException e) {
+            throw new BackendRefusedException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableException {
+        return Optional.of(connection.require().datastores())
+                .filter(Datastores::canConfirm)
+                .map(SessionTimer::new);
+    }
+
+    /** Stays with its session: in the next one there is nothing to confirm. */
+    private final class SessionTimer implements RollbackTimer {
+        private final Datastores datastores;
+
+        SessionTimer(Datastores datastores) {
+            this.datastores = datastores;
+        }
+
+        @Override
+        public void set(BackendChange change, Duration within)
+                throws BackendRefusedException, BackendUnavailableException {
+            change(datastores, change, within);
+        }
+
+        @Override
+        public void extend(Duration within) throws BackendUnavailableException {
+            datastores.followUp(within);
+        }
+
+        @Override
+        public void confirm() throws BackendUnavailableException {
+            datastores.followUp(null);
+        }
+
+        @Override
+        public boolean cancel() {
+            return datastores.cancel();
+        }
+    }
+
+    @Override
+    public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
+        XmlData xml = codec.get();
+        try {
+            return readings(
+                    xml.read(connection
+                            .reader()
+                            .getConfig(
+                                    "running",
+                                    new SubtreeFilter(xml.root()).add(at).xml(xml))),
+                    at);
+        } catch (RpcException | UnwritableException e) {
+            throw new BackendRefusedException(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new BackendUnavailableException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public boolean readsExactly() {
+        return true;
+    }
+
+    static List<Reading> readings(DataNode tree, Path at) {
+        return JsonData.at(tree, at).map(json -> new Reading(at, new Value.Json(json, true))).stream()
+                .toList();
+    }
+
+    @Override
+    public Features features() {
+        return new Features(
+                false,
+                connection.live().filter(live -> live.datastores().canTry()).isPresent());
+    }
+
+    @Override
+    public List<SystemPreview> preview(BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        if (change.replacements().stream().anyMatch(one -> new String(one.json(), UTF_8).contains(Mask.JSON))) {
+            throw new BackendRefusedException("the change has secrets that a dry run does not show");
+        }
+        try {
+            Optional<String> refusal = connection.require().datastores().tryOut(codec.get(), change);
+            return List.of(new SystemPreview(
+                    "", refusal.orElse("this change; the device has validated it"), refusal.isPresent()));
+        } catch (UnwritableException e) {
+            return List.of(new SystemPreview("", String.valueOf(e.getMessage()), true));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new BackendUnavailableException("the server is stopping");
+        }
+    }
+
+    @Override
+    public Optional<Set<Path>> actions(SchemaAction wanted) {
+        return connection
+                .live()
+                .map(live -> NetconfActions.isOffered(wanted, live.modules()) ? Set.of(wanted.path()) : Set.of());
+    }
+
+    @Override
+    public String call(Path action, ActionCall call) {
+        return new NetconfActions(connection, codec.get()).call(call);
+    }
+
+    @Override
+    public List<Module> modules() throws BackendUnavailableException {
+        return connection.require().modules();
+    }
+
+    @Override
+    public void follow(Path path, ReportListener follower) {
+        NetconfConnection.Live live = connection.live().orElse(null);
+        if (live == null || !path.isRoot()) {
+            follower.ended(live != null);
+            return;
+        }
+        var next = new StatePoller(connection, live, codec.get(), follower);
+        poller = next;
+        Thread.ofVirtual().name("trimtab-netconf-state").start(() -> next.run(profile.stateInterval()));
+    }
+
+    @Override
+    public boolean refresh(List<Path> paths) {
+        StatePoller present = poller;
+        return present != null && session() != 0 && present.refresh(paths);
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

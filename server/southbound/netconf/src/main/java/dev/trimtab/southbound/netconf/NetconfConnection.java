@@ -1,0 +1,160 @@
+package dev.trimtab.southbound.netconf;
+
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.core.log.Leadership;
+import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.netconf.library.DeviceModule;
+import dev.trimtab.southbound.netconf.library.YangLibrary;
+import dev.trimtab.southbound.netconf.session.LoginRefusedException;
+import dev.trimtab.southbound.netconf.session.NetconfSession;
+import dev.trimtab.southbound.netconf.session.RpcException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a session for changes open, on a virtual thread. Reads have a second one, so that a slow or faulty reply neither delays a change nor
+ * ends a confirmed commit. Thread-safe.
+ */
+final class NetconfConnection implements AutoCloseable {
+    private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+    private static final Duration KEEPALIVE = Duration.ofSeconds(25);
+    private static final int LOGIN_PAUSE_SECONDS = 60;
+
+    private final DeviceDialer dialer;
+    private final NetconfProfile profile;
+    private final Leadership leadership;
+    private final Runnable onSession;
+    private final LostSession lost = new LostSession();
+    private final Thread thread = Thread.ofVirtual().name("trimtab-netconf").unstarted(this::run);
+    private volatile @Nullable Live live;
+    private volatile @Nullable NetconfSession reader;
+    private volatile String problem = "";
+    private volatile boolean isClosed;
+    private long sessions;
+    private int failures;
+
+    /** The session for changes. */
+    record Live(long number, NetconfSession session, Datastores datastores, List<Backend.Module> modules) {}
+
+    NetconfConnection(DeviceDialer dialer, NetconfProfile profile, Leadership leadership, Runnable onSession) {
+        this.dialer = dialer;
+        this.profile = profile;
+        this.leadership = leadership;
+        this.onSession = onSession;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    Optional<Live> live() {
+        return Optional.ofNullable(live).filter(one -> one.session().isOpen());
+    }
+
+    Live require() throws BackendUnavailableException {
+        return live().orElseThrow(
+                        () -> new BackendUnavailableException(problem.isEmpty() ? "there is no connection" : problem));
+    }
+
+    String address() {
+        return dialer.settings().addresses().getFirst();
+    }
+
+    String problem() {
+        return problem;
+    }
+
+    /** A session that the caller closes. */
+    NetconfSession another() throws IOException {
+        return dialer.open();
+    }
+
+    /** The session for reads. It ends with that for changes. */
+    synchronized NetconfSession reader() throws IOException, BackendUnavailableException {
+        Live present = require();
+        NetconfSession session = reader;
+        if (session == null || !session.isOpen()) {
+            session = dialer.open();
+            reader = session;
+            if (!present.session().isOpen()) {
+                session.close();
+            }
+        }
+        return session;
+    }
+
+    private void run() {
+        try {
+            while (!isClosed) {
+                int login = dialer.loginVersion();
+                boolean isLoginRefused = connect();
+                onSession.run();
+                Thread.sleep(RETRIES.after(++failures));
+                for (int i = 0; isLoginRefused && i < LOGIN_PAUSE_SECONDS && login == dialer.loginVersion(); i++) {
+                    Thread.sleep(Duration.ofSeconds(1));
+                }
+            }
+        } catch (InterruptedException _) {
+            // It was closed.
+        }
+    }
+
+    /** Returns when the session has ended; true if the device has refused the login. */
+    private boolean connect() throws InterruptedException {
+        try (NetconfSession session = dialer.open()) {
+            live = new Live(
+                    ++sessions,
+                    session,
+                    new Datastores(session, profile, leadership, lost.follow(session)),
+                    modules(session));
+            problem = "";
+            failures = Math.min(failures, 2);
+            onSession.run();
+            while (!isClosed && !session.awaitEnd(KEEPALIVE)) {
+                keepAlive(session);
+            }
+            problem = session.problem();
+            return false;
+        } catch (IOException e) {
+            problem = String.valueOf(e.getMessage());
+            return e.getCause() instanceof LoginRefusedException;
+        } finally {
+            live = null;
+            Optional.ofNullable(reader).ifPresent(NetconfSession::close);
+        }
+    }
+
+    private static List<Backend.Module> modules(NetconfSession session) throws IOException {
+        try {
+            return YangLibrary.modules(session).stream()
+                    .sorted(Comparator.comparing(DeviceModule::isImplemented))
+                    .map(module -> new Backend.Module(
+                            module.name().intern(), module.revision().intern()))
+                    .toList();
+        } catch (RpcException _) {
+            return List.of();
+        }
+    }
+
+    /** An empty filter selects nothing. SSH's own keepalive would not reach the NETCONF server, nor its idle timer. */
+    private static void keepAlive(NetconfSession session) throws IOException {
+        try {
+            session.call("<get-config><source><running/></source><filter type=\"subtree\"/></get-config>");
+        } catch (RpcException _) {
+            // It has answered.
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        live().ifPresent(one -> one.session().close());
+        thread.interrupt();
+    }
+}

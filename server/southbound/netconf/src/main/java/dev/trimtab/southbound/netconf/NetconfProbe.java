@@ -1,0 +1,56 @@
+package dev.trimtab.southbound.netconf;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.southbound.netconf.library.ModelDownload;
+import dev.trimtab.southbound.netconf.session.HostKey;
+import dev.trimtab.southbound.netconf.session.NetconfSession;
+import dev.trimtab.southbound.netconf.session.RpcException;
+import dev.trimtab.southbound.netconf.session.SshDialer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Asks a device once, as the server's own connection would. Changes nothing there. */
+public record NetconfProbe(ConnectionSettings settings, CredentialSource credentials) {
+    private static final int REPLY_BYTES_MAX = 32 << 20;
+    private static final List<String> USED =
+            List.of("candidate", "writable-running", "rollback-on-error", "validate", "confirmed-commit", "startup");
+
+    /** Does not log in. */
+    public HostKey hostKey() throws IOException {
+        String address = settings.addresses().getFirst();
+        try (var ssh = new SshDialer()) {
+            return ssh.hostKey(address, settings.port(), settings.connectTimeout());
+        } catch (IOException e) {
+            throw new IOException(address + ", port " + settings.port() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** What the device offers, in words. */
+    public String describe() throws IOException {
+        try (var ssh = new SshDialer();
+                NetconfSession session = open(ssh)) {
+            String offered = USED.stream().filter(session::has).collect(Collectors.joining(", "));
+            return "The device answers in NETCONF " + (session.isBase11() ? "1.1" : "1.0")
+                    + (offered.isEmpty() ? "" : ", and offers " + offered);
+        }
+    }
+
+    /** See {@link ModelDownload#fetch}. */
+    public ObjectNode model(Set<String> wanted) throws IOException {
+        try (var ssh = new SshDialer();
+                NetconfSession session = open(ssh)) {
+            return new ModelDownload(session, ModelBounds.DEFAULT).fetch(wanted);
+        } catch (RpcException e) {
+            throw new IOException("it does not list its modules: " + e.getMessage(), e);
+        }
+    }
+
+    private NetconfSession open(SshDialer ssh) throws IOException {
+        return new DeviceDialer(() -> ssh, settings, credentials, REPLY_BYTES_MAX).open();
+    }
+}

@@ -1,0 +1,202 @@
+package dev.trimtab.southbound.netconf.data;
+
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.engine.type.InvalidValueException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node of what a device has. Unlike the engine's trees it keeps values that do not fit their type, and the names of nodes that the model
+ * lacks: both are somebody's configuration. Not thread-safe.
+ */
+public final class DataNode {
+    private final SchemaNode schema;
+    private final String value;
+    private final Map<SchemaNode, Map<List<String>, DataNode>> children;
+    private final Set<String> unknown;
+
+    /** @param value of a leaf as RFC 7951 spells it, of anydata its JSON, and otherwise empty */
+    DataNode(SchemaNode schema, String value) {
+        this.schema = schema;
+        this.value = value;
+        this.children = hasValue(schema) ? Map.of() : new LinkedHashMap<>();
+        this.unknown = hasValue(schema) ? Set.of() : new LinkedHashSet<>();
+    }
+
+    static boolean hasValue(SchemaNode schema) {
+        return schema.kind() == Kind.LEAF || schema.kind() == Kind.LEAF_LIST || schema.kind() == Kind.ANYDATA;
+    }
+
+    /** The child that an element of a path names, with nothing but its keys. */
+    static DataNode named(SchemaNode parent, PathElement element) {
+        var node = new DataNode(childSchema(parent, element.name()), "");
+        element.keys().forEach((key, text) -> node.add(new DataNode(childSchema(node.schema, key), text)));
+        return node;
+    }
+
+    static SchemaNode childSchema(SchemaNode parent, String name) {
+        SchemaNode child = parent.child(name);
+        if (child == null) {
+            throw new UnwritableException(parent.path().child(name), "the target's model has no such node");
+        }
+        return child;
+    }
+
+    SchemaNode schema() {
+        return schema;
+    }
+
+    String value() {
+        return value;
+    }
+
+    /** The names of the children that the model does not have. */
+    Set<String> unknown() {
+        return unknown;
+    }
+
+    boolean hasUnknownBelow() {
+        return !unknown.isEmpty() || children().anyMatch(DataNode::hasUnknownBelow);
+    }
+
+    /** The schemas of its children: the keys first, then in the order of the model. */
+    List<SchemaNode> members() {
+        return Stream.concat(
+                        schema.keyNodes().stream().filter(children::containsKey),
+                        children.keySet().stream()
+                                .filter(child -> !child.isKey())
+                                .sorted(Comparator.comparingInt(SchemaNode::index)))
+                .toList();
+    }
+
+    Stream<DataNode> children() {
+        return members().stream().flatMap(member -> instances(member).values().stream());
+    }
+
+    /** By their IDs, in their order. */
+    Map<List<String>, DataNode> instances(SchemaNode member) {
+        return children.getOrDefault(member, Map.of());
+    }
+
+    Stream<DataNode> keys() {
+        return schema.keyNodes().stream().flatMap(key -> instances(key).values().stream());
+    }
+
+    /** What tells it from its siblings of the same name. */
+    List<String> id() {
+        return schema.kind() == Kind.LEAF_LIST
+                ? List.of(canonical())
+                : keys().map(DataNode::canonical).toList();
+    }
+
+    /** The same for all spellings of its value. */
+    String canonical() {
+        return schema.kind() == Kind.ANYDATA
+                ? value
+                : parsed().map(one -> schema.type().canonical(schema.type().normalize(one)))
+                        .orElse(value);
+    }
+
+    /** The value of a leaf; empty if it does not fit the type. */
+    Optional<Object> parsed() {
+        try {
+            return Optional.of(schema.type().parse(value));
+        } catch (InvalidValueException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The child with the name and the ID of another node. */
+    @Nullable
+    DataNode find(DataNode like) {
+        return instances(like.schema).get(like.id());
+    }
+
+    /** The container or entry at a path. */
+    @Nullable
+    DataNode find(Path path) {
+        DataNode node = this;
+        for (PathElement element : path.elements()) {
+            node = node == null ? null : node.find(named(node.schema, element));
+        }
+        return node;
+    }
+
+    /** The same, made if it is missing. */
+    DataNode make(Path path) {
+        DataNode node = this;
+        for (PathElement element : path.elements()) {
+            DataNode child = named(node.schema, element);
+            node = node.group(child.schema).computeIfAbsent(child.id(), _ -> child);
+        }
+        return node;
+    }
+
+    /** Replaces the child with the same ID in its place, or appends. */
+    void put(DataNode child) {
+        group(child.schema).put(child.id(), child);
+    }
+
+    /** As {@link #put}, but joins two parts of one node, as replies to filters have them. */
+    void add(DataNode child) {
+        Map<List<String>, DataNode> group = group(child.schema);
+        boolean isKeyless =
+                child.schema.kind() == Kind.LIST && child.schema.keys().isEmpty();
+        DataNode first = group.putIfAbsent(isKeyless ? List.of(Integer.toString(group.size())) : child.id(), child);
+        if (first != null && !hasValue(first.schema)) {
+            child.children().forEach(first::add);
+            first.unknown.addAll(child.unknown);
+        }
+    }
+
+    /** As a gNMI update: a leaf-list is one value. */
+    void merge(DataNode other) {
+        for (SchemaNode member : other.members()) {
+            if (hasValue(member)) {
+                children.remove(member);
+            }
+            for (DataNode child : other.instances(member).values()) {
+                DataNode own = find(child);
+                if (own == null) {
+                    put(child);
+                } else {
+                    own.merge(child);
+                }
+            }
+        }
+    }
+
+    /** Removes an entry, or without keys all children of that name. */
+    void remove(PathElement element) {
+        DataNode like = named(schema, element);
+        if (element.keys().isEmpty()) {
+            children.remove(like.schema);
+        } else {
+            group(like.schema).remove(like.id());
+        }
+    }
+
+    DataNode copy() {
+        if (hasValue(schema)) {
+            return this;
+        }
+        var copy = new DataNode(schema, value);
+        children.forEach((member, group) ->
+                group.forEach((id, child) -> copy.group(member).put(id, child.copy())));
+        return copy;
+    }
+
+    private Map<List<String>, DataNode> group(SchemaNode member) {
+        return children.computeIfAbsent(member, _ -> new LinkedHashMap<>(2));
+    }
+}

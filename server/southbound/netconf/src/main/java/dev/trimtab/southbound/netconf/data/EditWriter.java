@@ -1,0 +1,97 @@
+package dev.trimtab.southbound.netconf.data;
+
+import com.google.common.collect.Iterators;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.southbound.netconf.xml.XmlText;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Writes the difference of two trees as edits, for the default operation {@code merge}. What the model does not know is never named. */
+record EditWriter(XmlData codec, EditStyle style) {
+    private static final String OPERATION = XmlText.attribute("xmlns:nc", XmlText.NETCONF) + " nc:operation=";
+    static final String LAST =
+            OPERATION + "\"replace\"" + XmlText.attribute("xmlns:yang", XmlText.YANG) + " yang:insert=\"last\"";
+
+    /** The content of one node in the edit that makes room for moves, and in the main one. */
+    private record Edits(StringBuilder first, StringBuilder main) {}
+
+    List<String> between(DataNode before, DataNode after) {
+        Edits edits = compare(before, after);
+        return Stream.of(edits.first().toString(), edits.main().toString())
+                .filter(xml -> !xml.isEmpty())
+                .toList();
+    }
+
+    private Edits compare(DataNode before, DataNode after) {
+        var edits = new Edits(new StringBuilder(), new StringBuilder());
+        before.children().filter(old -> after.find(old) == null).forEach(old -> {
+            if (old.schema().kind() == Kind.CONTAINER
+                    && !old.schema().presence()
+                    && old.schema().choices().isEmpty()) {
+                change(old, new DataNode(old.schema(), ""), edits);
+            } else {
+                edits.main().append(removal(old));
+            }
+        });
+        after.members().forEach(member -> compare(member, before.instances(member), after.instances(member), edits));
+        return edits;
+    }
+
+    /** From the first entry that is out of place, all of an ordered list are appended. */
+    private void compare(
+            SchemaNode member, Map<List<String>, DataNode> before, Map<List<String>, DataNode> after, Edits edits) {
+        Iterator<List<String>> remaining = before.keySet().iterator();
+        after.forEach((id, node) -> {
+            boolean isInPlace = !member.orderedByUser() || Iterators.contains(remaining, id);
+            DataNode old = before.get(id);
+            if (old == null) {
+                edits.main().append(codec.write(node, ""));
+            } else if (isInPlace) {
+                change(old, node, edits);
+            } else {
+                move(old, node, edits);
+            }
+        });
+    }
+
+    private void change(DataNode old, DataNode node, Edits edits) {
+        if (!DataNode.hasValue(node.schema())) {
+            Edits inner = compare(old, node);
+            edits.first().append(around(old, inner.first()));
+            edits.main().append(around(old, inner.main()));
+        } else if (!old.canonical().equals(node.canonical())) {
+            edits.main().append(codec.write(node, ""));
+        }
+    }
+
+    private String around(DataNode node, StringBuilder content) {
+        return content.isEmpty() ? "" : XmlData.element(node.schema(), "", codec.write(node.keys()) + content);
+    }
+
+    private void move(DataNode old, DataNode node, Edits edits) {
+        if (old.hasUnknownBelow()) {
+            throw new UnwritableException(
+                    old.schema().path(), "an entry that has to move has nodes that the model does not know");
+        }
+        switch (style.move()) {
+            case TWO_EDITS -> {
+                edits.first().append(removal(old));
+                edits.main().append(codec.write(node, ""));
+            }
+            case INSERT -> edits.main().append(codec.write(node, LAST));
+            case ONE_EDIT -> edits.main().append(removal(old)).append(codec.write(node, ""));
+        }
+    }
+
+    /** A leaf has its value: some devices check the type even here. */
+    private String removal(DataNode old) {
+        String operation = OPERATION + (style.usesRemove() ? "\"remove\"" : "\"delete\"");
+        Kind kind = old.schema().kind();
+        return kind == Kind.LEAF || kind == Kind.LEAF_LIST
+                ? codec.write(old, operation)
+                : XmlData.element(old.schema(), operation, codec.write(old.keys()));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.trimtab.southbound.netconf.data;
+
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.southbound.state.Observation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Selects some nodes, and perhaps more. Source: RFC 6241, section 6. Not thread-safe. */
+public final class SubtreeFilter {
+    /** Devices compare each entry of a filter with each of the list. Beyond this, the whole list is cheaper. */
+    private static final int ENTRIES_MAX = 16;
+
+    private static final int STATE_CHARACTERS_MAX = 16 << 10;
+
+    private final DataNode node;
+    private final Map<SchemaNode, Map<List<String>, SubtreeFilter>> children = new LinkedHashMap<>();
+    private boolean isWhole;
+
+    public SubtreeFilter(SchemaNode root) {
+        this(new DataNode(root, ""));
+    }
+
+    private SubtreeFilter(DataNode node) {
+        this.node = node;
+    }
+
+    /** Selects all at and below a path. */
+    public SubtreeFilter add(Path path) {
+        SubtreeFilter at = this;
+        for (PathElement element : path.elements()) {
+            at = at.child(DataNode.named(at.node.schema(), element));
+        }
+        at.isWhole = true;
+        return this;
+    }
+
+    /** Selects all that a tree has. An ordered list in it is selected whole, since one entry does not show its place. */
+    void addAll(DataNode tree, int depthOfValue) {
+        List<DataNode> below =
+                tree.children().filter(child -> !child.schema().isKey()).toList();
+        isWhole |= below.size() != 1 && tree.schema().kind() != Kind.ROOT;
+        for (DataNode child : isWhole ? List.<DataNode>of() : below) {
+            boolean isOrdered = child.schema().orderedByUser() && depthOfValue <= 0;
+            DataNode selected = isOrdered ? new DataNode(child.schema(), "") : child;
+            child(selected).addAll(selected, depthOfValue - 1);
+        }
+    }
+
+    private SubtreeFilter child(DataNode like) {
+        return children.computeIfAbsent(like.schema(), _ -> new LinkedHashMap<>())
+                .computeIfAbsent(like.id(), _ -> new SubtreeFilter(like));
+    }
+
+    /** Empty if everything is selected. */
+    public Optional<String> xml(XmlData codec) {
+        return isWhole ? Optional.empty() : Optional.of(content(codec));
+    }
+
+    private String content(XmlData codec) {
+        var xml = new StringBuilder(codec.write(node.keys()));
+        if (!isWhole) {
+            children.forEach((schema, entries) -> {
+                if (DataNode.hasValue(schema)
+                        || entries.size() > ENTRIES_MAX
+                        || !entries.values().stream().allMatch(SubtreeFilter::canBeMatched)) {
+                    xml.append(XmlData.element(schema, "", ""));
+                } else {
+                    entries.values().forEach(entry -> xml.append(XmlData.element(schema, "", entry.content(codec))));
+                }
+            });
+        }
+        return xml.toString();
+    }
+
+    /** Devices match keys as text, and strip it. */
+    private boolean canBeMatched() {
+        return node.keys()
+                        .filter(key -> !key.value().isEmpty()
+                                && key.value().equals(key.value().strip())
+                                && !XmlValues.mayHavePrefixes(key.schema().type())
+                                && !key.schema().type().hasCanonicalForm()
+                                && key.schema().type().resolved().base() != LeafType.Base.DECIMAL64)
+                        .count()
+                == node.schema().keys().size();
+    }
+
+    /** The filter for the state below a node at the top. */
+    public static String ofState(SchemaNode top) {
+        String exact = state(top);
+        return exact.length() > STATE_CHARACTERS_MAX ? XmlData.element(top, "", "") : exact;
+    }
+
+    private static String state(SchemaNode schema) {
+        return XmlData.element(
+                schema,
+                "",
+                !schema.config()
+                        ? ""
+                        : Stream.concat(
+                                        schema.keyNodes().stream(),
+                                        schema.children().stream().filter(Observation::hasState))
+                                .map(SubtreeFilter::state)
+                                .collect(Collectors.joining()));
+    }
+}

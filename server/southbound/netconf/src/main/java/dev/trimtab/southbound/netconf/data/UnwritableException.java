@@ -1,0 +1,12 @@
+package dev.trimtab.southbound.netconf.data;
+
+import dev.trimtab.model.Path;
+
+/** Something cannot be said in NETCONF. The message names the node, and not its value. */
+public final class UnwritableException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    UnwritableException(Path path, String reason) {
+        super(path + " cannot be sent over NETCONF: " + reason);
+    }
+}

@@ -1,0 +1,135 @@
+package dev.trimtab.southbound.netconf.data;
+
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.southbound.netconf.xml.XmlElement;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.opendaylight.yangtools.yang.common.QName;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+
+/** The values that XML spells with prefixes: identities and instance-identifiers. A module's name is its prefix. Immutable. */
+final class XmlValues {
+    /** A literal, or the name of a node or a key. */
+    private static final Pattern TOKEN =
+            Pattern.compile("'[^']*'|\"[^\"]*\"|([/\\[])\\s*(?:([\\w.-]+):)?([a-zA-Z_][\\w.-]*)");
+
+    private final SchemaNode root;
+    private final Map<String, String> byNamespace = new HashMap<>();
+    private final Map<String, String> byOwnPrefix = new HashMap<>();
+    private final Map<String, String> namespaces = new HashMap<>();
+
+    XmlValues(LoadedModel model) {
+        this.root = model.root();
+        model.schema().getModules().forEach(module -> {
+            byNamespace.put(module.getNamespace().toString(), module.getName());
+            byOwnPrefix.merge(module.getPrefix(), module.getName(), (_, _) -> module.getPrefix());
+            namespaces.put(module.getName(), module.getNamespace().toString());
+        });
+    }
+
+    /** The name of the module with a namespace; the namespace itself if the model has none. */
+    String module(String namespace) {
+        return byNamespace.getOrDefault(namespace, namespace);
+    }
+
+    /** Some devices do not declare a prefix, and mean the one that a module gives itself. */
+    private String module(String prefix, XmlElement.Scope scope) {
+        return scope.namespace(prefix)
+                .map(this::module)
+                .orElseGet(() -> namespaces.containsKey(prefix) ? prefix : byOwnPrefix.getOrDefault(prefix, prefix));
+    }
+
+    static boolean mayHavePrefixes(LeafType type) {
+        LeafType resolved = type.resolved();
+        return resolved.base() == LeafType.Base.IDENTITYREF
+                || resolved.base() == LeafType.Base.INSTANCE_IDENTIFIER
+                || resolved.members().stream().anyMatch(XmlValues::mayHavePrefixes);
+    }
+
+    DataNode read(SchemaNode leaf, String text, XmlElement.Scope scope) {
+        String bare = text.strip();
+        if (mayHavePrefixes(leaf.type())) {
+            int colon = bare.indexOf(':');
+            var named = new DataNode(
+                    leaf,
+                    bare.startsWith("/")
+                            ? path(
+                                    bare,
+                                    prefix -> module(prefix, scope),
+                                    false,
+                                    (key, literal) -> key.type().takes(literal) || literal.startsWith("/")
+                                            ? literal
+                                            : read(key, literal, scope).value())
+                            : module(bare.substring(0, Math.max(colon, 0)), scope) + ":" + bare.substring(colon + 1));
+            if (named.parsed()
+                    .filter(value -> value instanceof QName || value instanceof YangInstanceIdentifier)
+                    .isPresent()) {
+                return named;
+            }
+        }
+        if (leaf.type().resolved().base() == LeafType.Base.BINARY) {
+            return new DataNode(leaf, text.replaceAll("\\s", ""));
+        }
+        return new DataNode(leaf, bare.equals(text) || leaf.type().takes(text) ? text : bare);
+    }
+
+    /** The text of a leaf. The namespaces of its prefixes are added to {@code declared}. */
+    String write(DataNode leaf, Map<String, String> declared) {
+        UnaryOperator<String> declare = module -> {
+            declared.put(module, namespaces.getOrDefault(module, module));
+            return module;
+        };
+        return switch (mayHavePrefixes(leaf.schema().type()) ? leaf.parsed().orElse("") : "") {
+            case QName identity ->
+                declare.apply(module(identity.getNamespace().toString())) + ":" + identity.getLocalName();
+            case YangInstanceIdentifier _ ->
+                path(leaf.canonical(), declare, true, (key, literal) -> write(new DataNode(key, literal), declared));
+            default -> leaf.value();
+        };
+    }
+
+    /** Spells an instance-identifier anew: with a module at each name, or only where it changes. */
+    private String path(
+            String text,
+            UnaryOperator<String> modules,
+            boolean qualifiesAll,
+            BiFunction<SchemaNode, String, String> literals) {
+        var out = new StringBuilder();
+        SchemaNode node = root;
+        SchemaNode last = root;
+        Matcher token = TOKEN.matcher(text);
+        while (token.find()) {
+            String found = token.group();
+            token.appendReplacement(out, "");
+            if (token.group(1) == null) {
+                if (last.kind() != Kind.LEAF && last.kind() != Kind.LEAF_LIST) {
+                    return text;
+                }
+                out.append(found.charAt(0))
+                        .append(literals.apply(last, found.substring(1, found.length() - 1)))
+                        .append(found.charAt(0));
+            } else {
+                SchemaNode child = node.child((token.group(2) == null ? node.module() : modules.apply(token.group(2)))
+                        + ":" + token.group(3));
+                if (child == null) {
+                    return text;
+                }
+                out.append(token.group(1))
+                        .append(
+                                qualifiesAll || !child.module().equals(node.module())
+                                        ? child.qualifiedName()
+                                        : child.name());
+                last = child;
+                node = token.group(1).equals("/") ? child : node;
+            }
+        }
+        return token.appendTail(out).toString();
+    }
+}

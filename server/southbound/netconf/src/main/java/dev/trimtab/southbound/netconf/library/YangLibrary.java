@@ -1,0 +1,70 @@
+package dev.trimtab.southbound.netconf.library;
+
+import dev.trimtab.southbound.netconf.session.NetconfSession;
+import dev.trimtab.southbound.netconf.session.RpcException;
+import dev.trimtab.southbound.netconf.xml.XmlElement;
+import dev.trimtab.southbound.netconf.xml.XmlText;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists a device's modules: from its YANG library (RFC 8525, or RFC 7895), and from its hello (RFC 6020, section 5.6.4). */
+public final class YangLibrary {
+    private static final String NAMESPACE = XmlText.attribute("xmlns", "urn:ietf:params:xml:ns:yang:ietf-yang-library");
+
+    private YangLibrary() {}
+
+    public static List<DeviceModule> modules(NetconfSession session) throws IOException, RpcException {
+        List<DeviceModule> modules = new ArrayList<>();
+        if (session.has("yang-library:1.1")) {
+            for (XmlElement set :
+                    session.get(XmlText.element("yang-library", NAMESPACE, "")).all("yang-library", "module-set")) {
+                set.all("module").forEach(module -> add(module, true, modules));
+                set.all("import-only-module").forEach(module -> add(module, false, modules));
+            }
+        }
+        if (modules.isEmpty() && session.has("yang-library")) {
+            session.get(XmlText.element("modules-state", NAMESPACE, ""))
+                    .all("modules-state", "module")
+                    .forEach(module ->
+                            add(module, !module.textAt("conformance-type").equals("import"), modules));
+        }
+        Set<String> names = modules.stream().map(DeviceModule::name).collect(Collectors.toCollection(HashSet::new));
+        for (String capability : session.capabilities()) {
+            parameter(capability, "module").stream()
+                    .filter(names::add)
+                    .forEach(name -> modules.add(new DeviceModule(
+                            name,
+                            String.join("", parameter(capability, "revision")),
+                            true,
+                            parameter(capability, "features"))));
+        }
+        session.capabilities().stream()
+                .flatMap(capability -> parameter(capability, "deviations").stream())
+                .filter(names::add)
+                .forEach(name -> modules.add(new DeviceModule(name, "", true, List.of())));
+        return modules;
+    }
+
+    private static void add(XmlElement module, boolean isImplemented, List<DeviceModule> modules) {
+        modules.add(new DeviceModule(
+                module.textAt("name"),
+                module.textAt("revision"),
+                isImplemented,
+                module.all("feature").stream().map(XmlElement::textAt).toList()));
+        module.all("submodule").forEach(part -> add(part, false, modules));
+    }
+
+    private static List<String> parameter(String capability, String name) {
+        return Stream.of(capability.split("[?&]", -1))
+                .filter(part -> part.startsWith(name + "="))
+                .flatMap(part -> Stream.of(part.substring(name.length() + 1).split(",", -1)))
+                .map(String::strip)
+                .filter(value -> !value.isEmpty())
+                .toList();
+    }
+}

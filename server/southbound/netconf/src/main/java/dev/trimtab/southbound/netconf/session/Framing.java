@@ -1,0 +1,126 @@
+package dev.trimtab.southbound.netconf.session;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+
+/** Tells the messages of a stream apart: by an end mark, or in chunks. Source: RFC 6242, section 4. Not thread-safe. */
+final class Framing {
+    private static final String END = "]]>]]>";
+    private static final int SIZE_DIGITS_MAX = 10;
+
+    private final BufferedInputStream in;
+    private final OutputStream out;
+    private final long bytesMax;
+    private boolean isChunked;
+
+    Framing(InputStream in, OutputStream out, long bytesMax) {
+        this.in = new BufferedInputStream(in, 2048);
+        this.out = out;
+        this.bytesMax = bytesMax;
+    }
+
+    void useChunks() {
+        isChunked = true;
+    }
+
+    void send(String xml) throws IOException {
+        byte[] bytes = ("<?xml version=\"1.0\" encoding=\"UTF-8\"?>" + xml).getBytes(UTF_8);
+        if (isChunked) {
+            out.write(("\n#" + bytes.length + "\n").getBytes(UTF_8));
+        }
+        out.write(bytes);
+        out.write((isChunked ? "\n##\n" : END).getBytes(UTF_8));
+        out.flush();
+    }
+
+    /** The next message, without white space before it. It has to be read to its end. */
+    InputStream next() {
+        return new Incoming();
+    }
+
+    private final class Incoming extends InputStream {
+        private long count;
+        private long leftOfChunk;
+        private boolean hasBegun;
+        private boolean hasEnded;
+
+        @Override
+        public int read() throws IOException {
+            while (!hasEnded) {
+                int next = isChunked ? ofChunks() : beforeMark();
+                hasEnded = next < 0;
+                hasBegun |= !Character.isWhitespace(next);
+                if (hasBegun) {
+                    return next;
+                }
+            }
+            return -1;
+        }
+
+        /** The inherited method would swallow a failure. */
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            for (int i = 0; i < length; i++) {
+                int next = read();
+                if (next < 0) {
+                    return i == 0 ? -1 : i;
+                }
+                bytes[offset + i] = (byte) next;
+            }
+            return length;
+        }
+
+        private int beforeMark() throws IOException {
+            int next = take();
+            if (next != END.charAt(0)) {
+                return next;
+            }
+            in.mark(END.length());
+            for (int i = 1; i < END.length(); i++) {
+                if (in.read() != END.charAt(i)) {
+                    in.reset();
+                    return next;
+                }
+            }
+            return -1;
+        }
+
+        private int ofChunks() throws IOException {
+            if (leftOfChunk == 0) {
+                leftOfChunk = chunkSize();
+            }
+            return leftOfChunk-- == 0 ? -1 : take();
+        }
+
+        /** 0 at the end of the message. */
+        private long chunkSize() throws IOException {
+            int next = take();
+            while (Character.isWhitespace(next)) {
+                next = take();
+            }
+            var header = new StringBuilder();
+            for (; next != '\n' && header.length() <= SIZE_DIGITS_MAX; next = take()) {
+                header.append((char) next);
+            }
+            if (next != '\n' || !header.toString().matches("#(#|[1-9][0-9]*)")) {
+                throw new IOException("the reply has a wrong chunk header");
+            }
+            return header.charAt(1) == '#' ? 0 : Long.parseLong(header.substring(1));
+        }
+
+        private int take() throws IOException {
+            int next = in.read();
+            if (next < 0) {
+                throw new IOException(hasBegun ? "the reply is cut off" : "the device has closed the connection");
+            }
+            if (++count > bytesMax) {
+                throw new IOException("the reply is too large: more than " + bytesMax + " bytes");
+            }
+            return next;
+        }
+    }
+}

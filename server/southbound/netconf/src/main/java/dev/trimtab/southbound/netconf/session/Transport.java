@@ -1,0 +1,12 @@
+package dev.trimtab.southbound.netconf.session;
+
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The bytes of one session.
+ *
+ * @param closed completes when the connection has ended; to complete it ends the connection
+ */
+public record Transport(InputStream in, OutputStream out, CompletableFuture<Boolean> closed) {}

@@ -1,0 +1,111 @@
+package dev.trimtab.southbound.netconf.xml;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/** Reads one message. It takes no DTD, and so no entities. */
+public final class XmlReader {
+    private static final int DEPTH_MAX = 128;
+
+    private final XMLStreamReader in;
+    private final long elementsMax;
+    private long elements;
+
+    /** A document; the ID is empty if its root has none. */
+    public record Message(XmlElement root, String id) {}
+
+    private XmlReader(XMLStreamReader in, long elementsMax) {
+        this.in = in;
+        this.elementsMax = elementsMax;
+    }
+
+    /** Reads to the end of the stream. The message of a failure says what is wrong. */
+    public static Message read(InputStream text, long elementsMax) throws IOException {
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        // The JDK would count each &lt; against its limits for entities.
+        for (String limit : List.of("maxElementDepth", "maxGeneralEntitySizeLimit", "totalEntitySizeLimit")) {
+            factory.setProperty("jdk.xml." + limit, "0");
+        }
+        try {
+            return new XmlReader(
+                            factory.createXMLStreamReader(new InputStreamReader(text, UTF_8.newDecoder())), elementsMax)
+                    .document();
+        } catch (XMLStreamException e) {
+            throw switch (e.getNestedException()) {
+                case CharacterCodingException _ -> new IOException("the reply is not UTF-8", e);
+                case IOException cause -> cause;
+                case null, default ->
+                    new IOException(
+                            "the reply is not well-formed XML: "
+                                    + String.valueOf(e.getMessage()).replace('\n', ' '),
+                            e);
+            };
+        }
+    }
+
+    private Message document() throws XMLStreamException, IOException {
+        while (in.next() != XMLStreamConstants.START_ELEMENT) {
+            if (in.getEventType() == XMLStreamConstants.DTD) {
+                throw new IOException("the reply has a DTD");
+            }
+        }
+        String id = Objects.requireNonNullElse(in.getAttributeValue(null, "message-id"), "");
+        XmlElement root = element(new XmlElement.Scope(Map.of(), null), 1);
+        while (in.hasNext()) {
+            in.next();
+        }
+        return new Message(root, id);
+    }
+
+    private XmlElement element(XmlElement.Scope outer, int depth) throws XMLStreamException, IOException {
+        if (depth > DEPTH_MAX) {
+            throw new IOException("the reply is too deep: more than " + DEPTH_MAX + " levels");
+        }
+        elements += 1 + in.getNamespaceCount();
+        if (elements > elementsMax) {
+            throw new IOException("the reply is too large: more than " + elementsMax + " elements");
+        }
+        XmlElement.Scope scope = scope(outer);
+        var name = in.getName();
+        var text = new StringBuilder();
+        List<XmlElement> children = new ArrayList<>();
+        while (in.next() != XMLStreamConstants.END_ELEMENT) {
+            if (in.isStartElement()) {
+                children.add(element(scope, depth + 1));
+            } else if (children.isEmpty() && in.hasText() && in.getEventType() != XMLStreamConstants.COMMENT) {
+                text.append(in.getText());
+            }
+        }
+        return new XmlElement(
+                name.getNamespaceURI(),
+                name.getLocalPart(),
+                children.isEmpty() ? text.toString() : "",
+                List.copyOf(children),
+                scope);
+    }
+
+    private XmlElement.Scope scope(XmlElement.Scope outer) {
+        Map<String, String> declared = new HashMap<>();
+        for (int i = 0; i < in.getNamespaceCount(); i++) {
+            declared.put(
+                    Objects.requireNonNullElse(in.getNamespacePrefix(i), ""),
+                    Objects.requireNonNullElse(in.getNamespaceURI(i), ""));
+        }
+        return declared.isEmpty() ? outer : new XmlElement.Scope(Map.copyOf(declared), outer);
+    }
+}

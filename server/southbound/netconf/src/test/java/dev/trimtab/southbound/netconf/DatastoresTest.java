@@ -1,0 +1,117 @@
+package dev.trimtab.southbound.netconf;
+
+import static dev.trimtab.southbound.netconf.ScriptedDevice.OK;
+import static dev.trimtab.southbound.netconf.ScriptedDevice.error;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.trimtab.core.log.Leadership;
+import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.netconf.session.NetconfSession;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DatastoresTest {
+    private static final Leadership LEADER = new Leadership() {};
+
+    private final ScriptedDevice device = new ScriptedDevice(
+            "base:1.0", "capability:candidate:1.0", "capability:validate:1.0", "capability:startup:1.0");
+
+    private static void change(ScriptedDevice device, Leadership leadership) throws Exception {
+        var earlier = new LostSession.Earlier(List.of(List.of("3", "", "", "noon")));
+        new Datastores(device.open(), NetconfProfile.of("standard", _ -> Optional.empty()), leadership, earlier)
+                .change(EditsTest.CODEC, EditsTest.update("/name", "\"a\""), null);
+    }
+
+    @Test
+    void usesWhatTheDeviceOffers() throws Exception {
+        change(device.answers(OK, OK, OK, OK, OK, OK), LEADER);
+
+        assertThat(device.operations())
+                .containsExactly("lock", "edit-config", "validate", "commit", "copy-config", "unlock");
+    }
+
+    @Test
+    void deposedLeaderDiscardsAndDoesNotCommit() {
+        var deposed = new Leadership() {
+            @Override
+            public void confirmLeadership() {
+                throw new Failure.Unavailable("the cluster", Duration.ZERO).asException();
+            }
+        };
+
+        assertThatThrownBy(() -> change(device.answers(OK, OK, OK, OK, OK), deposed))
+                .hasMessageContaining("does not lead");
+        assertThat(device.operations()).containsExactly("lock", "edit-config", "validate", "discard-changes", "unlock");
+    }
+
+    @Test
+    void insertThatTheDeviceIgnoresIsNoSuccess() throws IOException {
+        String before = "<data><hop>a</hop><hop>b</hop></data>";
+        NetconfSession session = new ScriptedDevice("base:1.0", "capability:writable-running:1.0")
+                .answers(OK, before, OK, before, OK)
+                .answers(OK, before, OK, "<data><hop>b</hop><hop>a</hop></data>", OK)
+                .open();
+        var datastores = new Datastores(
+                session,
+                NetconfProfile.of("standard", _ -> Optional.empty()),
+                LEADER,
+                new LostSession.Earlier(List.of()));
+        BackendChange swap = EditsTest.update("/hop", "[\"b\",\"a\"]");
+
+        assertThatThrownBy(() -> datastores.change(EditsTest.CODEC, swap, null)).hasMessageContaining("has not moved");
+        assertThatCode(() -> datastores.change(EditsTest.CODEC, swap, null)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void failedCommitIsDiscarded() {
+        assertThatThrownBy(() -> change(device.answers(OK, OK, OK, error("operation-failed", ""), OK, OK), LEADER))
+                .isInstanceOf(BackendRefusedException.class);
+        assertThat(device.operations()).endsWith("commit", "discard-changes", "unlock");
+    }
+
+    @Test
+    void commitWithoutAnAnswerMayHaveHappened() {
+        assertThatThrownBy(() -> change(device.answers(OK, OK, OK), LEADER))
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.isUnanswered()).isTrue());
+    }
+
+    @Test
+    void failedSaveAndRefusalWithoutRollbackArePartial() {
+        String failed = error("operation-failed", "");
+        for (ScriptedDevice one : List.of(
+                device.answers(OK, OK, OK, OK, failed, OK),
+                new ScriptedDevice("base:1.0", "capability:writable-running:1.0").answers(OK, failed, OK))) {
+            assertThatThrownBy(() -> change(one, LEADER))
+                    .isInstanceOfSatisfying(
+                            BackendRefusedException.class,
+                            e -> assertThat(e.isPartial()).isTrue());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, noon, true", "3, evening, false", "4, noon, false"})
+    void onlyAnOwnLostSessionIsKilled(String id, String login, boolean isKilled) {
+        String holder = "<session-id>" + id + "</session-id>";
+        device.answers(
+                error("lock-denied", "<error-info>" + holder + "</error-info>"),
+                "<data><netconf-state><sessions><session>" + holder + "<login-time>" + login
+                        + "</login-time></session></sessions></netconf-state></data>",
+                OK);
+
+        assertThatThrownBy(() -> change(device, LEADER)).hasMessageContaining("session " + id + " has it");
+        assertThat(device.operations().contains("kill-session")).isEqualTo(isKilled);
+    }
+}

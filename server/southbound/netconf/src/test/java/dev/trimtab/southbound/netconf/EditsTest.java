@@ -1,0 +1,129 @@
+package dev.trimtab.southbound.netconf;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.YangSource;
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.netconf.data.DataNode;
+import dev.trimtab.southbound.netconf.data.EditPlan;
+import dev.trimtab.southbound.netconf.data.EditStyle;
+import dev.trimtab.southbound.netconf.data.JsonData;
+import dev.trimtab.southbound.netconf.data.XmlData;
+import dev.trimtab.southbound.netconf.xml.XmlElement;
+import dev.trimtab.southbound.netconf.xml.XmlReader;
+import dev.trimtab.southbound.netconf.xml.XmlText;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class EditsTest {
+    static final XmlData CODEC = new XmlData(LoadedModel.load(
+            new ModelDescription(new ModelId("m", "1.0.0"), "", List.of(new YangSource("m.yang", """
+            module m {
+              yang-version 1.1; namespace urn:m; prefix own;
+              import ietf-inet-types { prefix inet; }
+              list address { key ip; leaf ip { type inet:ipv6-address; } leaf length { type uint8; } }
+              identity kind; identity red { base kind; }
+              leaf name { type string; }
+              leaf link { type instance-identifier; }
+              anydata extra;
+              leaf-list hop { type string; ordered-by user; }
+              list port {
+                key id;
+                leaf speed { type uint8; }
+                leaf id { type identityref { base kind; } }
+                action reset { input { leaf why { type string; } } output { leaf count { type uint8; } } }
+              }
+            }""", true)))));
+    private static final String PORT = "<port xmlns=\"urn:m\"><id xmlns:m=\"urn:m\">m:red</id>";
+
+    static BackendChange update(String path, String json) {
+        return new BackendChange(
+                1, List.of(), List.of(), List.of(new BackendChange.Update(Path.parse(path), json.getBytes(UTF_8))));
+    }
+
+    private static XmlElement data(String xml) throws IOException {
+        return XmlReader.read(new ByteArrayInputStream(("<data>" + xml + "</data>").getBytes(UTF_8)), 100)
+                .root();
+    }
+
+    private static List<String> edits(BackendChange change, String present) throws IOException {
+        return new EditPlan(CODEC, change).edits(data(present), new EditStyle(true, true, EditStyle.Move.TWO_EDITS));
+    }
+
+    @Test
+    void keyKeepsTheSpellingOfTheDevice() throws IOException {
+        BackendChange change = update("/address[ip=2001:db8::1]/length", "48");
+        String entry = "<address xmlns=\"urn:m\"><ip>2001:DB8:0::1</ip><length>%d</length></address>";
+
+        assertThat(new EditPlan(CODEC, change).filter()).isPresent();
+        assertThat(edits(change, entry.formatted(64))).containsExactly(entry.formatted(48));
+    }
+
+    @Test
+    void onlyWhatDiffersIsSentWithItsKeysFirst() throws IOException {
+        assertThat(edits(
+                        update("/", "{\"m:name\":\"a\",\"m:port\":[{\"speed\":2,\"id\":\"m:red\"}]}"),
+                        "<name xmlns='urn:m'>a</name>" + PORT + "<speed>1</speed></port>"))
+                .containsExactly(PORT + "<speed>2</speed></port>");
+    }
+
+    @Test
+    void deleteCreatesNoParentAndReachesAHiddenLeaf() throws IOException {
+        var delete = new BackendChange(1, List.of(Path.parse("/port[id=red]/speed")), List.of(), List.of());
+
+        assertThat(edits(delete, "")).isEmpty();
+        assertThat(edits(delete, PORT + "</port>"))
+                .containsExactly(PORT + "<speed xmlns:nc=\"" + XmlText.NETCONF + "\" nc:operation=\"remove\"/></port>");
+    }
+
+    @Test
+    void undeclaredPrefixesUnfitValuesAndUnknownNodesAreRead() throws IOException {
+        DataNode tree = CODEC.read(data(
+                "<port xmlns='urn:m'><id> own:red </id><speed>fast</speed><speed xmlns='urn:other'>1</speed></port>"));
+
+        assertThat(JsonData.at(tree, Path.parse("/port[id=red]")).orElseThrow())
+                .asString(UTF_8)
+                .isEqualTo("{\"m:id\":\"m:red\",\"m:speed\":\"fast\",\"urn:other:speed\":{}}");
+    }
+
+    @Test
+    void instanceIdentifierHasPrefixesEverywhere() throws IOException {
+        BackendChange change = update("/link", "\"/m:port[id='red']/speed\"");
+
+        assertThat(edits(change, ""))
+                .containsExactly("<link xmlns=\"urn:m\" xmlns:m=\"urn:m\">/m:port[m:id='m:red']/m:speed</link>");
+        assertThat(edits(change, "<link xmlns='urn:m' xmlns:x='urn:m'>/x:port[x:id='x:red']/x:speed</link>"))
+                .isEmpty();
+    }
+
+    @Test
+    void whatXmlCannotSayIsRefused() {
+        assertThatThrownBy(() -> edits(update("/name", "\"\\u0001\""), ""))
+                .hasMessageContaining("/name cannot be sent");
+        assertThatThrownBy(() -> edits(update("/extra", "{\"a\":1}"), "")).hasMessageContaining("anydata");
+    }
+
+    @Test
+    void actionIsCalledOnItsEntry() throws IOException {
+        SchemaAction reset =
+                SchemaAction.at(CODEC.root(), Path.parse("/port/reset")).orElseThrow();
+
+        assertThat(CODEC.call(
+                        reset,
+                        Path.parse("/port[id=red]"),
+                        JsonNodeFactory.instance.objectNode().put("why", "<\r")))
+                .isEqualTo("<action xmlns=\"" + XmlText.YANG + "\">" + PORT
+                        + "<reset><why>&lt;&#13;</why></reset></port></action>");
+        assertThat(CODEC.output(reset, data("<count xmlns='urn:m'>3</count>"))).isEqualTo("{\"m:count\":3}");
+    }
+}

@@ -1,0 +1,285 @@
+package dev.trimtab.southbound;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.log.Jumps;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Supervised;
+import dev.trimtab.core.runtime.controller.Supervisor;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.ApplyObserver;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Connector;
+import dev.trimtab.southbound.backend.Remark;
+import dev.trimtab.southbound.diff.PriorValues;
+import dev.trimtab.southbound.drift.Adoption;
+import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.reconcile.Backlog;
+import dev.trimtab.southbound.reconcile.EffectQuery;
+import dev.trimtab.southbound.reconcile.Holdings;
+import dev.trimtab.southbound.reconcile.LateSets;
+import dev.trimtab.southbound.reconcile.Mastership;
+import dev.trimtab.southbound.reconcile.Reconciler;
+import dev.trimtab.southbound.reconcile.Releases;
+import dev.trimtab.southbound.reconcile.Results;
+import dev.trimtab.southbound.reconcile.SentRevisions;
+import dev.trimtab.southbound.reconcile.UnrestoredBackend;
+import dev.trimtab.southbound.state.Accounting;
+import dev.trimtab.southbound.state.InitialSync;
+import dev.trimtab.southbound.state.Observation;
+import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.state.TargetState;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the reconciler and the drift check of one backend. After a failure both begin again, with a new term and connection. */
+final class BackendController implements Controller {
+    private static final Duration START_POLL = Duration.ofMillis(10);
+
+    private final BackendId id;
+    private final TargetSettings settings;
+    private final ConnectionSettings connection;
+    private final Shared shared;
+    private final StateReport report;
+    private final Accounting accounting;
+    private final Backlog backlog = new Backlog();
+    private final LateSets lateSets;
+    private volatile @Nullable DriftWatch watch;
+    private volatile @Nullable Previewer previewer;
+
+    /** What the controllers of all backends share. */
+    record Shared(
+            Targets targets,
+            Connector connector,
+            Mastership mastership,
+            Holdings holdings,
+            Results results,
+            Releases releases,
+            RevisionMarks marks,
+            Jumps jumps,
+            UnrestoredTargets unrestored,
+            LongFunction<Optional<CommittedTransaction>> log,
+            InitialSync initialSync,
+            Adoption adoption,
+            BiPredicate<TargetId, Path> environment,
+            Supervisor supervisor,
+            InstantSource clock,
+            int reportedLeavesMax,
+            ApplyObserver observer,
+            Function<TargetSnapshot, Claims> claims,
+            Function<BackendId, PriorValues> prior) {}
+
+    BackendController(TargetSettings settings, String name, TargetState state, Shared shared) {
+        this.id = new BackendId(settings.target(), name);
+        this.settings = settings;
+        this.connection = requireNonNull(settings.backends().get(name));
+        this.shared = shared;
+        this.report = new StateReport(state, name, shared.clock());
+        this.accounting = new Accounting(report);
+        this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
+    }
+
+    BackendId id() {
+        return id;
+    }
+
+    ConnectionSettings connection() {
+        return connection;
+    }
+
+    Backlog backlog() {
+        return backlog;
+    }
+
+    String progress() {
+        return report.progress();
+    }
+
+    boolean isConnected() {
+        return report.isConnected();
+    }
+
+    Optional<List<Remark>> notInEffect() {
+        return accounting.notInEffect();
+    }
+
+    Optional<List<Remark>> remarks() {
+        return accounting.all();
+    }
+
+    /** Empty unless it runs an adapter that gives previews. */
+    Optional<Previewer> previewer() {
+        return Optional.ofNullable(previewer).filter(Previewer::isOffered);
+    }
+
+    /** False if it is known to drive a device, or an adapter that destroys nothing. Answers at once. */
+    boolean mayHaveEffects() {
+        Previewer running = previewer;
+        Backend.Features features =
+                running == null ? Backend.Features.NONE : running.backend().features();
+        return features.equals(Backend.Features.NONE) ? connection.adapter() != null : features.hasEffects();
+    }
+
+    /** The adapter, once it has told its features. Waits only for one that is starting inside the server. */
+    EffectQuery awaitAdapter(Duration longest) throws BackendRefusedException, BackendUnavailableException {
+        long deadline = System.nanoTime() + longest.toNanos();
+        try {
+            while (isStarting() && deadline - System.nanoTime() > 0) {
+                Thread.sleep(START_POLL);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        Previewer running = previewer;
+        if (running == null || running.backend().session() == 0) {
+            throw new BackendUnavailableException("the adapter is not running");
+        }
+        running.backend().modules();
+        return new EffectQuery(running.backend(), running.held());
+    }
+
+    private boolean isStarting() {
+        Previewer running = previewer;
+        return connection.adapter() != null
+                && !backlog.isClosed()
+                && (running == null
+                        || (running.backend().session() == 0
+                                && running.backend().problem().isEmpty()));
+    }
+
+    /** The connection; empty until it runs. */
+    Optional<Backend> backend() {
+        return Optional.ofNullable(previewer).map(Previewer::backend);
+    }
+
+    /** Empty until it runs. */
+    Optional<DriftWatch> watch() {
+        return Optional.ofNullable(watch);
+    }
+
+    /** Takes back what it has reported: its settings count no more. */
+    void withdraw() {
+        report.withdraw();
+    }
+
+    /** From here on it neither takes over the backend nor reports. */
+    synchronized void end() {
+        backlog.close();
+        report.end();
+    }
+
+    @Override
+    public String name() {
+        return "reconciler";
+    }
+
+    @Override
+    public String subject() {
+        return id.toString();
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
+    }
+
+    @Override
+    public void run(Context supervision) {
+        shared.releases().recordRemoval(id.target());
+        boolean isRestored = shared.unrestored().reason(id.target()).isEmpty();
+        long term = shared.mastership().next();
+        SentRevisions held = takeOver();
+        if (held == null) {
+            return;
+        }
+        backlog.signal();
+        var context = new Reconciler.Context(
+                id,
+                settings,
+                connection,
+                held,
+                lateSets,
+                shared.targets(),
+                shared.results(),
+                report,
+                accounting,
+                shared.releases(),
+                shared.marks(),
+                shared.log(),
+                shared.clock(),
+                shared.observer(),
+                shared.claims(),
+                shared.prior().apply(id));
+        Backend backend = connect();
+        var drift = new DriftWatch(context, backend, backlog, shared.adoption(), shared.environment());
+        watch = drift;
+        previewer = new Previewer(id.name(), backend, held, shared.jumps().revisions(id.target()));
+        Supervised driftCheck = shared.supervisor().start(drift);
+        Runnable onApplied = () -> {
+            supervision.succeeded();
+            shared.initialSync().confirmed(id.target());
+            drift.applied();
+        };
+        try {
+            if (isRestored) {
+                new Reconciler(context, backend, backlog, term, onApplied, drift::look).run();
+            } else {
+                new UnrestoredBackend(context, backend, backlog).run();
+            }
+        } finally {
+            driftCheck.cancel();
+            drift.end();
+            watch = null;
+            previewer = null;
+        }
+    }
+
+    /** What the backend may hold; null for a controller that was ended, which must not take it from the one that follows. */
+    private synchronized @Nullable SentRevisions takeOver() {
+        return backlog.isClosed() ? null : shared.holdings().take(id);
+    }
+
+    /** A connection whose news wake the reconciler, and have the backend looked at. */
+    private Backend connect() {
+        var backend = new AtomicReference<Backend>();
+        var observation = shared.targets()
+                .find(id.target())
+                .map(view -> new Observation(
+                        id,
+                        view.model(),
+                        shared.targets(),
+                        report,
+                        shared.clock(),
+                        shared.initialSync(),
+                        shared.reportedLeavesMax()));
+        Runnable onSession = () -> {
+            backlog.signal();
+            Backend connected = backend.get();
+            if (connected != null) {
+                observation.ifPresent(looks -> looks.look(connected));
+            }
+        };
+        Backend opened = shared.connector().connect(id.target(), connection, onSession);
+        backend.set(opened);
+        onSession.run(); // the first session may have come before there was anybody to look
+        return opened;
+    }
+}

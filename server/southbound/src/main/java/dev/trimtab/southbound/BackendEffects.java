@@ -1,0 +1,85 @@
+package dev.trimtab.southbound;
+
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.EffectSource;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.reconcile.EffectQuery;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Asks all adapters of a target what a change destroys. One that cannot be asked is named as such. Thread-safe. */
+final class BackendEffects implements EffectSource {
+    /** An adapter inside the server starts anew with each change of its target's settings. */
+    private static final Duration START_WAIT = Duration.ofSeconds(10);
+
+    private final Targets targets;
+    private final Function<TargetId, List<BackendController>> controllers;
+
+    BackendEffects(Targets targets, Function<TargetId, List<BackendController>> controllers) {
+        this.targets = targets;
+        this.controllers = controllers;
+    }
+
+    @Override
+    public boolean mayHaveEffects(TargetId target) {
+        return !targets.backends(target).isEmpty()
+                && controllers.apply(target).stream().anyMatch(BackendController::mayHaveEffects);
+    }
+
+    @Override
+    public List<DestructiveEffect> ofChange(
+            TargetSnapshot before, TargetSnapshot after, boolean isUndo, boolean isUnconfirmed) {
+        return controllers.apply(before.target()).stream()
+                .flatMap(backend -> ask(backend, before, after, isUndo, isUnconfirmed).stream())
+                .toList();
+    }
+
+    @Override
+    public List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed) {
+        return controllers.apply(present.target()).stream()
+                .filter(backend -> backend.connection().deletesOnRemoval())
+                .flatMap(backend -> ask(backend, present, null, false, isUnconfirmed).stream())
+                .toList();
+    }
+
+    private static List<DestructiveEffect> ask(
+            BackendController controller,
+            TargetSnapshot before,
+            @Nullable TargetSnapshot after,
+            boolean isUndo,
+            boolean isUnconfirmed) {
+        if (!controller.mayHaveEffects()) {
+            return List.of();
+        }
+        String name = controller.id().name();
+        try {
+            EffectQuery query = controller.awaitAdapter(START_WAIT);
+            Backend.Features features = query.backend().features();
+            if (!features.hasEffects()) {
+                return List.of();
+            }
+            List<Backend.SystemEffect> effects = query.of(before, after, isUndo);
+            String when = !isUnconfirmed
+                    ? ""
+                    : features.needsConfirmation(effects)
+                            ? "; this backend gets the whole change only after the confirmation"
+                            : "; this waits for the confirmation";
+            return effects.stream()
+                    .map(one -> new DestructiveEffect(
+                            before.target(), name, one.system(), one.kind(), one.path(), one.text() + when))
+                    .toList();
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            String text = "cannot tell what the change destroys: " + e.getMessage();
+            return List.of(
+                    new DestructiveEffect(before.target(), name, "", DestructiveEffect.Kind.UNKNOWN, Path.ROOT, text));
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package dev.trimtab.southbound;
+
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.port.action.ActionHandler;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.Remark;
+import dev.trimtab.southbound.drift.DeviceConfiguration;
+import dev.trimtab.southbound.drift.Drift;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What is known of the targets' backends, whoever asks. {@link BackendService} adds rights and transactions. */
+public interface Backends {
+    /** Whether the target has a backend, which is kept as the configuration says. */
+    boolean drives(TargetId target);
+
+    /** Whether there is a connection to each of its backends. */
+    boolean reaches(TargetId target);
+
+    /** Compares what the target's backends have with what they were given: the first that differs. Empty where that cannot be known now. */
+    Optional<Drift> drift(TargetId target);
+
+    /** Gives the target's backends their configuration again, whatever they have. */
+    void correct(TargetId target);
+
+    /**
+     * All that one backend has configured.
+     *
+     * @param backend its name; empty for the target's only one
+     * @throws dev.trimtab.engine.failure.FailureException if there is no such backend, or it does not answer or does not tell
+     */
+    DeviceConfiguration read(TargetId target, String backend);
+
+    /** Tells one backend that this configuration is about to be imported from it. Fails as {@link #read} does. */
+    default void prepareImport(TargetId target, String backend, String json) {}
+
+    /** How far an import from one backend is, as a line for people; empty if it does not tell. Fails as {@link #read} does. */
+    default String importProgress(TargetId target, String backend) {
+        return "";
+    }
+
+    /** An import is committed, or had nothing to change. What an adapter has refused is sent again now; no drift is corrected. */
+    default void imported(TargetId target) {}
+
+    /** What the target's adapters say is not sent as it is written; empty for devices, and until an adapter has answered. */
+    default Optional<List<Remark>> remarks(TargetId target) {
+        return Optional.empty();
+    }
+
+    /** Those of them that should have an effect. No adapter is asked now. */
+    default Optional<List<Remark>> notInEffect(TargetId target) {
+        return Optional.empty();
+    }
+
+    /**
+     * The result of a transaction at each target that has a backend, once all have one, or what there is after {@code wait}.
+     *
+     * @param revisions the transaction's targets, each with the revision it came to
+     */
+    List<TargetResult> awaitResults(long index, Map<TargetId, Revision> revisions, Duration wait)
+            throws InterruptedException;
+
+    /** What carries out an action at the target's adapters. Does not block. */
+    default Optional<ActionHandler> action(TargetId target, SchemaAction action) {
+        return Optional.empty();
+    }
+
+    /** What the target's adapters would do for the change of a dry run. Only for somebody who may read all of the target. */
+    default List<BackendPreview> previews(TargetId target, TargetChange change, boolean isUndo) {
+        return List.of();
+    }
+
+    /** How far a pending transaction has come at the systems behind a target's adapters; empty if none says. */
+    default String progress(long index, TargetId target) {
+        return "";
+    }
+
+    /** How a transaction stands at each backend of a target; nothing for a target that has no named backend. */
+    default List<Standing> standings(long index, TargetId target, Revision revision) {
+        return List.of();
+    }
+
+    /**
+     * How a transaction stands at one backend.
+     *
+     * @param status empty while the backend has not answered
+     */
+    record Standing(String backend, Optional<TargetResult.Status> status, boolean isConnected) {}
+
+    /** Asks the backends that do not report by themselves for their state; false if there are none. */
+    default boolean refresh(TargetId target, List<Path> paths) {
+        return false;
+    }
+}

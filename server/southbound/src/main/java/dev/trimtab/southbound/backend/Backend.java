@@ -1,0 +1,194 @@
+package dev.trimtab.southbound.backend;
+
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.port.action.ActionCall;
+import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The connection to one target's backend.
+ *
+ * <p>Connects by itself and again after a loss, until it is closed. Used by one reconciler; {@link #session} may be asked from any
+ * thread.
+ */
+public interface Backend extends AutoCloseable {
+
+    /**
+     * Number of the present connection, going up with each new one; 0 while there is none. What a backend held before a new session is
+     * not known any more.
+     */
+    long session();
+
+    /** Why there is no connection, for whoever configures the target; empty while there is one, and while nothing is known yet. */
+    String problem();
+
+    /**
+     * Makes one atomic change; returns when the backend has confirmed all of it.
+     *
+     * @throws BackendRefusedException when the backend will not have it; nothing was changed, unless the refusal is partial
+     * @throws BackendUnavailableException when the backend did not answer or cannot now; it may or may not have changed
+     */
+    void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Present if the backend can undo a change by itself in this session. */
+    default Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableException {
+        return Optional.empty();
+    }
+
+    /** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */
+    default boolean arbitrates() {
+        return true;
+    }
+
+    /** Something that a backend has in its configuration: a leaf, or a container or list entry as JSON. */
+    record Reading(Path path, Value value) {}
+
+    /**
+     * What the backend has configured at and below {@code at}; empty if nothing is there.
+     *
+     * @throws BackendRefusedException when the backend does not tell
+     * @throws BackendUnavailableException when the backend did not answer or cannot now
+     */
+    List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Whether {@link #read} gives one value, in which each entry and each container with presence is configured, even an empty one. */
+    default boolean readsExactly() {
+        return false;
+    }
+
+    /** As {@link #read}, of the state that an adapter reports. */
+    default List<Reading> readState(Path at) throws BackendRefusedException, BackendUnavailableException {
+        return List.of();
+    }
+
+    /**
+     * Tells an adapter that the target was removed. It does nothing if it has seen a greater term.
+     *
+     * @param deletes whether it deletes the target's objects first
+     */
+    default void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {}
+
+    /**
+     * What an adapter asks for and offers.
+     *
+     * @param hasEffects whether it names destructive effects
+     * @param defersEffects whether it applies an unconfirmed change without them
+     * @param reportsDeliveries whether it accepts a change before its systems have it, and says when they do
+     */
+    record Features(
+            boolean wantsEachTransaction,
+            boolean hasPreview,
+            boolean hasEffects,
+            boolean defersEffects,
+            boolean reportsDeliveries) {
+        public static final Features NONE = new Features(false, false);
+
+        /** Whether an unconfirmed change with these effects has to be kept from the adapter. */
+        public boolean needsConfirmation(List<SystemEffect> effects) {
+            return effects.stream()
+                    .anyMatch(effect -> !defersEffects || !effect.kind().isDeferrable());
+        }
+
+        /** Of an adapter that destroys nothing. */
+        public Features(boolean wantsEachTransaction, boolean hasPreview) {
+            this(wantsEachTransaction, hasPreview, false, false);
+        }
+
+        /** Of an adapter that answers a change when its systems have it. */
+        public Features(boolean wantsEachTransaction, boolean hasPreview, boolean hasEffects, boolean defersEffects) {
+            this(wantsEachTransaction, hasPreview, hasEffects, defersEffects, false);
+        }
+    }
+
+    /** What the backend said when it told its {@link #modules} last. Answers at once. */
+    default Features features() {
+        return Features.NONE;
+    }
+
+    /**
+     * What a change would do at one system behind an adapter.
+     *
+     * @param isRefusal whether the text says why the system cannot take the change
+     */
+    record SystemPreview(String system, String text, boolean isRefusal) {}
+
+    /** What a change would do after the one that the backend confirmed last. Has no side effects; may be asked from any thread. */
+    default List<SystemPreview> preview(BackendChange change)
+            throws BackendRefusedException, BackendUnavailableException {
+        return List.of();
+    }
+
+    /** A destructive effect at one system behind an adapter. */
+    record SystemEffect(String system, DestructiveEffect.Kind kind, Path path, String text) {}
+
+    /**
+     * What a change destroys. Has no side effects, does not wait for a change that is being made, and may be asked from any thread.
+     *
+     * @param base the name that a configuration had in its {@link BackendChange.Marks}; empty for an empty configuration
+     * @param toBefore leads from the base to the configuration before the change
+     * @return empty if the adapter does not remember the base
+     */
+    default Optional<List<SystemEffect>> effects(
+            String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
+        return Optional.of(List.of());
+    }
+
+    /** Present for an adapter that reads its systems in the terms of the model; known as {@link #features} are. */
+    default Optional<Inspection> inspection() {
+        return Optional.empty();
+    }
+
+    /** The schema paths of the YANG actions that an adapter implements; empty until the backend has been asked for its {@link #modules}. */
+    default Optional<Set<Path>> actions() {
+        return Optional.of(Set.of());
+    }
+
+    /** As {@link #actions()}, which may then leave out all but one: a device has as many as its model. */
+    default Optional<Set<Path>> actions(SchemaAction wanted) {
+        return actions();
+    }
+
+    /**
+     * Carries out one of its {@link #actions}, and gives the output as JSON. May be asked from any thread.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException when the adapter refuses, fails or is away
+     */
+    default String call(Path action, ActionCall call) {
+        throw new IllegalStateException("the backend has no action " + action);
+    }
+
+    /** A YANG module that a backend has; the version is what it says, or a revision, or empty. */
+    record Module(String name, String version) {}
+
+    /**
+     * The modules that the backend says it has. Costs nothing once it has answered in this session.
+     *
+     * @throws BackendRefusedException when the backend does not tell
+     * @throws BackendUnavailableException when the backend did not answer
+     */
+    List<Module> modules() throws BackendRefusedException, BackendUnavailableException;
+
+    /**
+     * Has {@code follower} told what is at and below {@code path}, and then every change, until it hears that this has ended: with this
+     * session at the latest. Returns at once. However much is told, it takes no time from {@link #set}.
+     */
+    void follow(Path path, ReportListener follower);
+
+    /**
+     * Asks a backend that does not report by itself for its state at some paths. May be called from any thread, and waits for a few seconds
+     * at most.
+     *
+     * @return whether the follower may have been told something
+     */
+    default boolean refresh(List<Path> paths) {
+        return false;
+    }
+
+    @Override
+    void close();
+}

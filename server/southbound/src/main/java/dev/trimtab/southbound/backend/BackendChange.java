@@ -1,0 +1,82 @@
+package dev.trimtab.southbound.backend;
+
+import dev.trimtab.model.Path;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One atomic change of a backend: the deletes, then the replacements, then the updates.
+ *
+ * @param term fencing number of the server that sends it; a backend refuses a lower one than it has seen
+ * @param reminder null unless the backend is an adapter that is this server's alone
+ * @param origin null unless the backend asks for each transaction
+ * @param marks null unless the backend is an adapter
+ */
+public record BackendChange(
+        long term,
+        List<Path> deletes,
+        List<Replacement> replacements,
+        List<Update> updates,
+        @Nullable Reminder reminder,
+        @Nullable Origin origin,
+        @Nullable Marks marks) {
+    /**
+     * What an adapter must know to destroy nothing by accident. Source: ADR 86.
+     *
+     * @param name of the configuration that the change leads to
+     */
+    public record Marks(String name, boolean isUndo, boolean isUnconfirmed, long revision) {}
+
+    /** The transaction that led to a change. */
+    public record Origin(long transaction, String author, String comment, Instant time) {}
+
+    /**
+     * What an adapter needs to know if it has lost its files. Source: ADR 37.
+     *
+     * @param isDifference whether the change builds on what the adapter accepted before
+     * @param earlier lead back from the configuration of this change, one after the other, to each of which its systems may hold something
+     */
+    public record Reminder(boolean isDifference, List<BackendChange> earlier) {
+        public static final Reminder OF_DIFFERENCE = new Reminder(true, List.of());
+
+        public Reminder {
+            earlier = List.copyOf(earlier);
+        }
+    }
+
+    /** The node at {@code path} becomes exactly {@code json} (RFC 7951, relative to the path). */
+    @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
+    public record Replacement(Path path, byte[] json) {}
+
+    /** The node at {@code path} gets what is in {@code json} (RFC 7951, relative to the path); everything else in it stays. */
+    @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
+    public record Update(Path path, byte[] json) {}
+
+    public BackendChange {
+        deletes = List.copyOf(deletes);
+        replacements = List.copyOf(replacements);
+        updates = List.copyOf(updates);
+    }
+
+    /** A change without a reminder. */
+    public BackendChange(long term, List<Path> deletes, List<Replacement> replacements, List<Update> updates) {
+        this(term, deletes, replacements, updates, null, null, null);
+    }
+
+    public BackendChange with(Reminder other) {
+        return new BackendChange(term, deletes, replacements, updates, other, origin, marks);
+    }
+
+    public BackendChange with(Origin other) {
+        return new BackendChange(term, deletes, replacements, updates, reminder, other, marks);
+    }
+
+    public BackendChange with(Marks other) {
+        return new BackendChange(term, deletes, replacements, updates, reminder, origin, other);
+    }
+
+    public boolean isEmpty() {
+        return deletes.isEmpty() && replacements.isEmpty() && updates.isEmpty();
+    }
+}

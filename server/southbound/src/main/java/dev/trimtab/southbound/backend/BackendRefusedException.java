@@ -1,0 +1,35 @@
+package dev.trimtab.southbound.backend;
+
+/** A backend refused a change for a reason that trying again does not mend; the message is the backend's reason. */
+public final class BackendRefusedException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final boolean isRepeated;
+    private boolean isPartial;
+
+    public BackendRefusedException(String reason) {
+        this(reason, false);
+    }
+
+    public BackendRefusedException(String reason, boolean isRepeated) {
+        super(reason);
+        this.isRepeated = isRepeated;
+    }
+
+    /** The backend may keep a part of the change, or all of it. */
+    public static BackendRefusedException partial(String reason) {
+        var exception = new BackendRefusedException(reason);
+        exception.isPartial = true;
+        return exception;
+    }
+
+    /** Whether it was made by {@link #partial}. */
+    public boolean isPartial() {
+        return isPartial;
+    }
+
+    /** Whether an adapter refuses only what it refused in the previous Set: its systems have all that is new since. */
+    public boolean isRepeated() {
+        return isRepeated;
+    }
+}

@@ -1,0 +1,37 @@
+package dev.trimtab.southbound.backend;
+
+/** A backend did not answer, or cannot at present; the message says what was seen. */
+public final class BackendUnavailableException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final boolean unanswered;
+    private boolean unfinished;
+
+    /** The backend has answered that it cannot, or never got the request. */
+    public BackendUnavailableException(String reason) {
+        this(reason, false);
+    }
+
+    /** @param unanswered whether the request may have left and no answer came */
+    public BackendUnavailableException(String reason, boolean unanswered) {
+        super(reason);
+        this.unanswered = unanswered;
+    }
+
+    /** The backend is still at work on the change, and says how far it is. */
+    public static BackendUnavailableException unfinished(String progress) {
+        var exception = new BackendUnavailableException(progress);
+        exception.unfinished = true;
+        return exception;
+    }
+
+    /** Whether it was made by {@link #unfinished}. */
+    public boolean isUnfinished() {
+        return unfinished;
+    }
+
+    /** Whether the backend may still carry the request out. */
+    public boolean isUnanswered() {
+        return unanswered;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.trimtab.southbound.backend;
+
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Violation;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What an adapter tells of its systems in the terms of the model. No call writes to them; any thread may ask. Source: ADR 56. */
+public interface Inspection {
+    /**
+     * A node that the systems have otherwise.
+     *
+     * @param found as JSON; empty if they lack it
+     * @param intended empty unless the model has no node for what differs; both values are then JSON strings for people
+     */
+    record Difference(Path path, String found, String intended) {}
+
+    /**
+     * A configuration with what the systems have besides. It may break the model's rules.
+     *
+     * @param separable names of nodes that can be left out without the list entry around them
+     * @param standIns new entries that are kept only if another node is left out, each with that node
+     */
+    record Discovery(String json, List<Violation> leftOut, Set<String> separable, Map<Path, Path> standIns) {}
+
+    /** How far the import is that is under way, as a line for people; empty if the adapter does not tell. */
+    String progress() throws BackendUnavailableException;
+
+    /** Where the systems differ from what the adapter confirmed last. */
+    List<Difference> drift() throws BackendRefusedException, BackendUnavailableException;
+
+    /** Has the next Set rewrite what differs at the systems. */
+    void prepareCorrection() throws BackendRefusedException, BackendUnavailableException;
+
+    /** What an import would make of the present configuration. */
+    Discovery discover(String present) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Lets a Set take over the objects of others that this configuration describes. Replaces the last call. */
+    void prepareImport(String imported) throws BackendRefusedException, BackendUnavailableException;
+}

@@ -1,0 +1,21 @@
+package dev.trimtab.southbound.backend;
+
+import java.time.Duration;
+
+/**
+ * A device's own confirmed commit. The device undoes the change when the time is over or the session ends. No other change is made until it
+ * is confirmed or cancelled. After a failure of any method, no commit waits any more.
+ */
+public interface RollbackTimer {
+    /** As {@link Backend#set}, for a change that has to be confirmed. */
+    void set(BackendChange change, Duration within) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Sets the time anew, counted from now. */
+    void extend(Duration within) throws BackendUnavailableException;
+
+    /** Returns when the device keeps the change. */
+    void confirm() throws BackendUnavailableException;
+
+    /** Has the device undo the change now. Returns whether it has answered that it did. */
+    boolean cancel();
+}

@@ -1,0 +1,91 @@
+package dev.trimtab.southbound.diff;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.BackendChange.Update;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+
+/** An ordered list as a shared device has it. gNMI cannot move an entry: it is deleted and appended. */
+final class ListOnDevice {
+    private final LoadedModel model;
+    private final Path list;
+    private final PresentTree present;
+    private final Map<Path, Match> entries = new LinkedHashMap<>();
+
+    ListOnDevice(LoadedModel model, Path list, PresentTree present) {
+        this.model = model;
+        this.list = list;
+        this.present = present;
+        PathResolver.expand(model, list, present.root())
+                .forEach(entry -> entries.put(entry.instance().path(), entry));
+    }
+
+    static BackendRefusedException cannotMove(Path list, String reason) {
+        return new BackendRefusedException("the order of " + list + " cannot be changed: " + reason
+                + ", so moving them could delete what others have configured. Delete the entries in one transaction and"
+                + " add them in the next, or set connection/exclusive if nobody else configures the device");
+    }
+
+    boolean has(Path entry) {
+        return entries.containsKey(entry);
+    }
+
+    /** How many of the first entries the device has in this order, whatever stands between them. */
+    int inPlace(List<Match> wanted) {
+        int count = 0;
+        for (Path entry : entries.keySet()) {
+            if (count < wanted.size() && wanted.get(count).instance().path().equals(entry)) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /**
+     * The updates that put back what others have configured in an entry.
+     *
+     * @param ours all that this server may have sent, or is sending
+     * @throws BackendRefusedException if the entry has nodes that the model does not know
+     */
+    List<Update> ofOthers(Path entry, List<TargetSnapshot> ours) throws BackendRefusedException {
+        for (Violation unknown : present.foreign()) {
+            if (entry.contains(unknown.path())) {
+                throw cannotMove(list, "the model does not know " + unknown.path() + " in its entries");
+            }
+        }
+        List<Update> updates = new ArrayList<>();
+        collect(requireNonNull(entries.get(entry)), ours, updates);
+        return updates;
+    }
+
+    private void collect(Match node, List<TargetSnapshot> ours, List<Update> updates) {
+        Instance at = node.instance();
+        SchemaNode schema = at.schema();
+        if (!schema.config()) {
+            return;
+        }
+        boolean isOurs = ours.stream().anyMatch(one -> !Nodes.at(one, at.path()).isEmpty());
+        boolean holdsOthers =
+                node.node() instanceof DataContainerNode && (isOurs || !(at.isEntry() || schema.presence()));
+        if (holdsOthers) {
+            PathResolver.expand(model, at.path().child(PathElement.ANY), present.root())
+                    .forEach(child -> collect(child, ours, updates));
+        } else if (!isOurs && !Nodes.isDefault(schema, node.node())) {
+            updates.add(Updates.of(at, node.node()));
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.trimtab.southbound.diff;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Looks nodes up in a configuration whose model may not have them. */
+public final class Nodes {
+    private Nodes() {}
+
+    /** The node at {@code path}; of a list as a whole the entries; nothing where the model has no such node. */
+    public static List<Match> at(TargetSnapshot snapshot, Path path) {
+        try {
+            return PathResolver.expand(
+                    snapshot.model(),
+                    path,
+                    snapshot.read(YangInstanceIdentifier.of()).orElse(null));
+        } catch (FailureException e) {
+            return List.of();
+        }
+    }
+
+    /** The children of a container or list entry, of lists the entries. */
+    public static List<Match> below(TargetSnapshot snapshot, Instance at) {
+        return at(snapshot, at.path().child(PathElement.ANY));
+    }
+
+    /** Whether the model has a node that {@code path} can name. */
+    public static boolean isKnown(LoadedModel model, Path path) {
+        try {
+            return PathResolver.exists(model, path);
+        } catch (FailureException e) {
+            return false;
+        }
+    }
+
+    /** Whether a node is a leaf or a leaf-list with the default of its model. */
+    public static boolean isDefault(SchemaNode schema, NormalizedNode node) {
+        if (schema.defaults().isEmpty()) {
+            return false;
+        }
+        Stream<? extends NormalizedNode> values =
+                node instanceof LeafSetNode<?> leafList ? leafList.body().stream() : Stream.of(node);
+        return areDefault(
+                schema,
+                values.map(value -> schema.type().canonical(value.body())).toList());
+    }
+
+    static boolean areDefault(SchemaNode schema, List<String> texts) {
+        return schema.orderedByUser()
+                ? schema.defaults().equals(texts)
+                : Set.copyOf(schema.defaults()).equals(Set.copyOf(texts));
+    }
+
+    /** Whether a path is at or below another, which may name a list as a whole. */
+    static boolean isWithin(Path path, Path top) {
+        return Stream.iterate(path, at -> !at.isRoot(), Path::parent)
+                .anyMatch(at -> at.equals(top) || list(at).equals(top));
+    }
+
+    /** The list of an entry. */
+    public static Path list(Path entry) {
+        return entry.parent().child(entry.elements().getLast().name());
+    }
+
+    /** The nodes that writing a node would delete: those in the other cases of the choices on its way. */
+    public static List<Instance> otherCases(LoadedModel model, Instance at) {
+        List<Instance> others = new ArrayList<>();
+        Path path = at.path();
+        for (SchemaNode node = at.schema(); !path.isRoot(); node = requireNonNull(node.parent())) {
+            path = path.parent();
+            for (SchemaNode sibling : inOtherCases(node)) {
+                others.add(PathResolver.logged(model, path.child(PathResolver.pathName(sibling))));
+            }
+        }
+        return others;
+    }
+
+    private static List<SchemaNode> inOtherCases(SchemaNode node) {
+        return node.choices().stream()
+                .flatMap(own -> requireNonNull(node.parent()).children().stream()
+                        .filter(sibling -> sibling.config()
+                                && sibling.choices().stream()
+                                        .anyMatch(other -> other.choice().equals(own.choice())
+                                                && !other.caseName().equals(own.caseName()))))
+                .toList();
+    }
+
+    /** Whether a configuration has a node with just this content. */
+    static boolean isIn(TargetSnapshot configuration, Match node) {
+        return at(configuration, node.instance().path()).stream()
+                .anyMatch(ours -> ours.node().equals(node.node()));
+    }
+
+    static boolean has(TargetSnapshot configuration, NodeKey node) {
+        return at(configuration, node.path()).stream().anyMatch(found -> has(found, node));
+    }
+
+    /** For a value of a leaf-list, a lookup is enough, except in a union whose members have the same texts. */
+    static boolean has(Match found, NodeKey node) {
+        String wanted = node.value().orElse(null);
+        if (wanted == null || !(found.node() instanceof LeafSetNode<?> list)) {
+            return wanted == null;
+        }
+        SchemaNode schema = found.instance().schema();
+        return (schema.type().takes(wanted)
+                        && list.childByArg(new NodeWithValue<>(
+                                        schema.qname(), schema.type().parse(wanted)))
+                                != null)
+                || list.body().stream()
+                        .anyMatch(one -> schema.type().canonical(one.body()).equals(wanted));
+    }
+}

@@ -1,0 +1,188 @@
+package dev.trimtab.southbound.diff;
+
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+
+/**
+ * The deletes that take out of a backend what this server has set there, and nothing that others have.
+ *
+ * <p>A list entry goes as a whole if nobody else has configured anything in it. Otherwise only what is ours goes, but for the
+ * mandatory leaves: a device would refuse the entry without them.
+ */
+public final class OwnDeletes {
+    private final DeviceReads device;
+    private final List<TargetSnapshot> held;
+    private final TargetSnapshot intended;
+    private final SharedLeafLists leafLists;
+    /** The nodes that others had put there first, and all above them. */
+    private final Set<Path> prior = new HashSet<>();
+
+    private final List<Match> rests = new ArrayList<>();
+    private final Set<Path> paths = new LinkedHashSet<>();
+    private final Set<Path> leftBehind = new LinkedHashSet<>();
+
+    /** @param held every configuration of which the backend may have something */
+    OwnDeletes(
+            DeviceReads device,
+            List<TargetSnapshot> held,
+            TargetSnapshot intended,
+            SharedLeafLists leafLists,
+            Set<NodeKey> released) {
+        released.forEach(node -> Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent)
+                .forEach(prior::add));
+        this.leafLists = leafLists;
+        this.device = device;
+        this.held = held;
+        this.intended = intended;
+    }
+
+    List<Path> paths() {
+        return paths.stream().map(this::withItsCase).distinct().toList();
+    }
+
+    /** A container in a case that gives way to another goes as a whole. Emptied, it keeps some devices from taking the other case. */
+    private Path withItsCase(Path deleted) {
+        if (deleted.isRoot() || !Nodes.isKnown(intended.model(), deleted)) {
+            return deleted;
+        }
+        Path outermost = deleted;
+        SchemaNode schema =
+                PathResolver.logged(intended.model(), deleted).schema().parent();
+        for (Path path = deleted.parent(); schema != null && schema.kind() == Kind.CONTAINER; path = path.parent()) {
+            if (!schema.choices().isEmpty() && givesWay(path)) {
+                outermost = path;
+            }
+            schema = schema.parent();
+        }
+        return outermost;
+    }
+
+    private boolean givesWay(Path container) {
+        return Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), container)).stream()
+                .map(Instance::path)
+                .anyMatch(other -> !Nodes.at(intended, other).isEmpty()
+                        || prior.stream().anyMatch(path -> Nodes.isWithin(path, other)));
+    }
+
+    /** The values of others in the leaf-lists among the {@link #paths}, which have to be written again. */
+    List<Match> rests() {
+        return List.copyOf(rests);
+    }
+
+    /** The outermost entries that stay, because others use them or the device does not tell. */
+    List<Path> leftBehind() {
+        return List.copyOf(leftBehind);
+    }
+
+    /** Adds what has to go at {@code place} before the intended configuration is merged into the backend's. */
+    void add(Path place) throws BackendUnavailableException {
+        for (TargetSnapshot before : held) {
+            for (Match node : StaleNodes.of(before, intended, place)) {
+                if (Nodes.isKnown(intended.model(), node.instance().path()) || isThere(node)) {
+                    add(before, node, null);
+                }
+            }
+        }
+    }
+
+    /** Whether the backend has a node that the target's present model does not know; it may not know it either. */
+    private boolean isThere(Match node) throws BackendUnavailableException {
+        try {
+            return !device.at(node.instance()).isEmpty();
+        } catch (BackendRefusedException e) {
+            return false;
+        }
+    }
+
+    private boolean mayBeThere(Instance entry, TargetSnapshot before) throws BackendUnavailableException {
+        try {
+            return device.has(entry, before);
+        } catch (BackendRefusedException e) {
+            return true;
+        }
+    }
+
+    /** @param others whether somebody else uses a node; null where the backend was not asked yet */
+    private void add(TargetSnapshot before, Match node, @Nullable Predicate<Path> others)
+            throws BackendUnavailableException {
+        Instance at = node.instance();
+        Path path = at.path();
+        if (path.hasWildcard()) {
+            return; // a key whose value is "*" would name every entry
+        }
+        boolean isLeaf = switch (at.schema().kind()) {
+            case LEAF, LEAF_LIST, ANYDATA -> true;
+            case ROOT, CONTAINER, LIST -> false;
+        };
+        if (isLeaf) {
+            boolean isNeeded = others != null
+                    && at.schema().mandatory()
+                    && at.schema().choices().isEmpty();
+            boolean isTheirs = prior.contains(path) && !(node.node() instanceof LeafSetNode<?>);
+            if (!isNeeded
+                    && !isTheirs
+                    && !at.schema().isKey()
+                    && !repeatsKey(node)
+                    && !leafLists.isInPlace(path)
+                    && paths.add(path)
+                    && mayLoseValuesOfOthers(node, others)) {
+                leafLists.rest(at, before.model()).ifPresent(rest -> rests.add(new Match(at, rest)));
+            }
+            return;
+        }
+        Predicate<Path> used = others;
+        if (at.isEntry() || at.schema().presence()) {
+            used = others == null
+                    ? ForeignConfig.in(at, before.model(), held, device).or(prior::contains)
+                    : others;
+            if (!used.test(path)) {
+                paths.add(path);
+                return;
+            }
+            if (others == null && !prior.contains(path) && mayBeThere(at, before)) {
+                leftBehind.add(path);
+            }
+        }
+        for (Match child : Nodes.below(before, at)) {
+            add(before, child, used);
+        }
+    }
+
+    private boolean mayLoseValuesOfOthers(Match node, @Nullable Predicate<Path> others) {
+        Path path = node.instance().path();
+        return node.node() instanceof LeafSetNode<?>
+                && Nodes.at(intended, path).isEmpty()
+                && (others == null || others.test(path));
+    }
+
+    /** Whether the entry around a leaf cannot be without it: OpenConfig's keys refer to a leaf of the same name below. */
+    public static boolean repeatsKey(Match leaf) {
+        SchemaNode schema = leaf.instance().schema();
+        SchemaNode list = schema.parent();
+        while (list != null && list.kind() != Kind.LIST) {
+            list = list.parent();
+        }
+        return list != null
+                && list.keyNodes().stream()
+                        .anyMatch(key ->
+                                key.name().equals(schema.name()) && key.type().base() == LeafType.Base.LEAFREF);
+    }
+}

@@ -1,0 +1,132 @@
+package dev.trimtab.southbound.diff;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.PriorValues.Cover;
+import dev.trimtab.southbound.diff.PriorValues.Saved;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides what becomes of the {@link PriorValues} of a shared device at one change. A saved node is covered by itself, by the other cases of
+ * its choices, and by the nodes that make its {@code when} false. It is restored when the last claim on these goes. Source: ADR 112.
+ */
+final class PriorState {
+    private final List<TargetSnapshot> sent;
+    private final Claims claims;
+    private final TargetSnapshot intended;
+    private final Map<NodeKey, Saved> values;
+
+    /** Brings the stored values up to the change at some places. It blocks. */
+    PriorState(PriorValues.Basis basis, TargetSnapshot intended, List<Path> places, DeviceReads device)
+            throws BackendRefusedException, BackendUnavailableException {
+        this.sent = basis.sent();
+        this.claims = basis.claims();
+        this.intended = intended;
+        Map<NodeKey, Saved> stored = basis.prior().read();
+        this.values = new LinkedHashMap<>(basis.isFirst() ? Map.of() : stored);
+        forget(Maps.filterEntries(
+                values, one -> one.getValue().cover() == Cover.NOTHING && !wasSentOver(one.getKey(), one.getValue())));
+        if (!basis.isFirst()) {
+            new PriorReader(basis, intended, device, values).save(places);
+        }
+        forget(Maps.filterEntries(values, one -> isOver(one.getKey(), one.getValue())));
+        values.replaceAll((node, saved) -> saved.with(cover(node, saved)));
+        if (!values.equals(stored)) {
+            basis.prior().write(values);
+        }
+    }
+
+    /** The saved nodes that nothing covers any more. They must not be deleted. */
+    Set<NodeKey> released() {
+        return Maps.filterValues(values, saved -> saved.cover() == Cover.NOTHING)
+                .keySet();
+    }
+
+    /** Those of them that the device may have lost, with their saved values. Entries come before what is in them. */
+    List<Match> restored() {
+        return values.entrySet().stream()
+                .filter(one -> one.getValue().cover() == Cover.NOTHING)
+                .flatMap(one -> decode(intended.model(), one.getKey(), one.getValue()).stream())
+                .filter(saved -> saved.instance().schema().kind() != SchemaNode.Kind.LEAF
+                        || !sent.stream().allMatch(one -> Nodes.isIn(one, saved)))
+                .sorted(Comparator.comparingInt(
+                        saved -> saved.instance().path().elements().size()))
+                .toList();
+    }
+
+    /** Empty if it has no value of its own, or does not fit the model since a migration. */
+    static Optional<Match> decode(LoadedModel model, NodeKey node, Saved saved) {
+        try {
+            Instance at = PathResolver.resolve(model, node.path());
+            return Optional.of(saved.json())
+                    .filter(json -> !json.isEmpty())
+                    .map(json -> new Match(at, TreeEdits.decode(model, at, json)));
+        } catch (FailureException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The argument is a view, whose filter reads the values. */
+    private void forget(Map<NodeKey, Saved> some) {
+        values.keySet().removeAll(Set.copyOf(some.keySet()));
+    }
+
+    /** Whether a person has deleted the value that covered it, or the device never got that. */
+    private boolean isOver(NodeKey node, Saved saved) {
+        return cover(node, saved) == Cover.NOTHING && (saved.cover() == Cover.PERSON || !wasSentOver(node, saved));
+    }
+
+    private Cover cover(NodeKey node, Saved saved) {
+        if (covering(intended, node, saved)
+                .anyMatch(one -> claims.within(one).findAny().isPresent())) {
+            return Cover.SERVICE;
+        }
+        return covers(intended, node, saved) ? Cover.PERSON : Cover.NOTHING;
+    }
+
+    private boolean wasSentOver(NodeKey node, Saved saved) {
+        return sent.stream().anyMatch(one -> covers(one, node, saved));
+    }
+
+    private boolean covers(TargetSnapshot configuration, NodeKey node, Saved saved) {
+        return covering(configuration, node, saved).anyMatch(one -> Nodes.has(configuration, one));
+    }
+
+    /** A cause counts only while it differs from what the device had. */
+    private Stream<NodeKey> covering(TargetSnapshot configuration, NodeKey node, Saved saved) {
+        return Streams.concat(
+                Stream.of(node),
+                saved.causes().stream().filter(cause -> !isAsSaved(configuration, cause)),
+                Stream.of(node)
+                        .flatMap(one -> PriorReader.otherCases(intended.model(), one))
+                        .map(NodeKey::of));
+    }
+
+    private boolean isAsSaved(TargetSnapshot configuration, NodeKey node) {
+        Saved saved = values.get(node);
+        return saved != null
+                && (saved.json().isEmpty()
+                        || decode(intended.model(), node, saved)
+                                .filter(one -> Nodes.isIn(configuration, one))
+                                .isPresent());
+    }
+}

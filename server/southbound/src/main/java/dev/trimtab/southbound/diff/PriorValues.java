@@ -1,0 +1,144 @@
+package dev.trimtab.southbound.diff;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The stored record of what a shared device had where services came to write. Calls block. Source: ADR 112.
+ */
+public final class PriorValues {
+    private static final Codec<Map<NodeKey, Saved>> CODEC = Codec.json(PriorValues::encode, (_, json) -> decode(json));
+
+    private final Table<Map<NodeKey, Saved>> table;
+    private final String id;
+
+    public PriorValues(RecordStore store, BackendId backend) {
+        this.table = table(store);
+        this.id = backend.toString();
+    }
+
+    /**
+     * One node of the device.
+     *
+     * @param json empty for what a service only shares: an entry, a container with presence, or a value of a leaf-list
+     * @param causes the claimed nodes that make its {@code when} false
+     */
+    public record Saved(String json, List<NodeKey> causes, Cover cover) {
+        Saved with(Cover next) {
+            return new Saved(json, causes, next);
+        }
+
+        Saved withCauses(List<NodeKey> more) {
+            return new Saved(
+                    json,
+                    Stream.concat(causes.stream(), more.stream()).distinct().toList(),
+                    cover);
+        }
+    }
+
+    /** What covers a saved node. The names are stored. */
+    public enum Cover {
+        SERVICE,
+        /** It is restored only if a claim comes back first, as by the undo of a detach. */
+        PERSON,
+        /** It is on its way back to the device. */
+        NOTHING
+    }
+
+    /**
+     * What a change is planned with.
+     *
+     * @param sent every configuration of which the device may have something
+     * @param isFirst whether the device has confirmed none. It may then have the output of an earlier server, as after a recovery.
+     */
+    public record Basis(PriorValues prior, List<TargetSnapshot> sent, boolean isFirst, Claims claims) {}
+
+    /** Those of all backends of a target. */
+    public static Map<NodeKey, Saved> of(RecordStore store, TargetId target) {
+        Map<NodeKey, Saved> all = new LinkedHashMap<>();
+        rows(table(store), target).forEach(row -> all.putAll(row.value()));
+        return all;
+    }
+
+    /** Deletes those of a removed target. */
+    public static void remove(RecordStore store, TargetId target) {
+        Table<Map<NodeKey, Saved>> table = table(store);
+        rows(table, target).forEach(row -> table.remove(row.id()));
+    }
+
+    Map<NodeKey, Saved> read() {
+        return table.get(id).orElse(Map.of());
+    }
+
+    void write(Map<NodeKey, Saved> values) throws BackendRefusedException, BackendUnavailableException {
+        try {
+            table.update(id, _ -> Optional.of(values).filter(all -> !all.isEmpty()));
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.OutcomeUnknown) {
+                throw BackendUnavailableException.unfinished(e.failure().message());
+            }
+            throw new BackendRefusedException("the device has " + values.size()
+                    + " values where services want to write, and they cannot be saved ("
+                    + e.failure().message() + "). Undo the change, and import the device first");
+        }
+    }
+
+    private static Table<Map<NodeKey, Saved>> table(RecordStore store) {
+        return new Table<>(store, "services/prior/", CODEC);
+    }
+
+    private static Stream<Table.Row<Map<NodeKey, Saved>>> rows(Table<Map<NodeKey, Saved>> table, TargetId target) {
+        return Stream.concat(table.find(target.value()).stream(), table.rows(target + "/").stream());
+    }
+
+    /** In their order, which is that of the entries of ordered lists. */
+    private static JsonNode encode(Map<NodeKey, Saved> values) {
+        ArrayNode json = JsonNodeFactory.instance.arrayNode();
+        values.forEach((node, saved) -> {
+            ArrayNode one = json.addArray()
+                    .add(node.toString())
+                    .add(saved.json())
+                    .add(saved.cover().name());
+            saved.causes().stream().map(NodeKey::toString).forEach(one::add);
+        });
+        return json;
+    }
+
+    private static Map<NodeKey, Saved> decode(JsonNode json) {
+        Map<NodeKey, Saved> values = new LinkedHashMap<>();
+        for (JsonNode one : json) {
+            List<NodeKey> causes =
+                    one.valueStream().skip(3).map(PriorValues::key).toList();
+            values.put(
+                    key(one.path(0)),
+                    new Saved(
+                            one.path(1).asText(),
+                            causes,
+                            Cover.valueOf(one.path(2).asText())));
+        }
+        return values;
+    }
+
+    private static NodeKey key(JsonNode text) {
+        return NodeKey.of(Path.parse(text.asText()));
+    }
+}

@@ -1,0 +1,202 @@
+package dev.trimtab.southbound.diff;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.claim.WithoutServices;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * Keeps the values that others have put into leaf-lists of a shared device. gNMI writes a leaf-list only as a whole, so theirs are read and
+ * sent with ours. A leaf-list in which a person has a value is sent as it is. Not thread-safe.
+ */
+public final class SharedLeafLists {
+    private final DeviceReads device;
+    private final List<TargetSnapshot> held;
+    private final SetMultimap<Path, String> prior = HashMultimap.create();
+    private final Set<Path> inPlace = new HashSet<>();
+
+    /**
+     * @param held every configuration of which the device may have something
+     * @param released the nodes in those that others had put there first
+     */
+    SharedLeafLists(DeviceReads device, List<TargetSnapshot> held, Set<NodeKey> released) {
+        released.forEach(node -> node.value().ifPresent(value -> prior.put(node.path(), Notation.plain(value))));
+        this.device = device;
+        this.held = held;
+    }
+
+    /** Whether a node is a leaf-list in which only services have values. */
+    public static boolean isShared(Match node, Claims claims) {
+        return node.node() instanceof LeafSetNode<?>
+                && new WithoutServices(claims).of(node.instance(), node.node()).isEmpty();
+    }
+
+    /** The values of one leaf-list that another one has too, in their order. */
+    public static NormalizedNode common(SchemaNode schema, NormalizedNode one, NormalizedNode other) {
+        Set<String> wanted = texts(schema, other).collect(Collectors.toSet());
+        return LeafLists.node(
+                schema,
+                values(one)
+                        .filter(value -> wanted.contains(text(schema, value)))
+                        .toList());
+    }
+
+    /**
+     * A configuration with the values of others in its shared leaf-lists at some places.
+     *
+     * @throws BackendRefusedException if one of them has changed, and the device cannot be read
+     */
+    TargetSnapshot addTo(TargetSnapshot intended, Claims claims, List<Path> places)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<Edit> edits = new ArrayList<>();
+        for (Path place : places) {
+            List<Match> lists = claims.within(place)
+                    .filter(claim -> claim.node().value().isPresent())
+                    .map(claim -> claim.node().path())
+                    .distinct()
+                    .flatMap(list -> Nodes.at(intended, list).stream())
+                    .filter(list -> isShared(list, claims))
+                    .toList();
+            Optional<PresentTree> present = lists.isEmpty() ? Optional.empty() : read(lists, intended);
+            for (Match list : lists) {
+                present.flatMap(tree -> tree.tree().readNode(list.instance().id()))
+                        .ifPresent(theirs -> edits.add(merged(list, theirs)));
+            }
+        }
+        return edits.isEmpty()
+                ? intended
+                : new TargetSnapshot(
+                        intended.target(),
+                        intended.served(),
+                        intended.revision(),
+                        intended.transaction(),
+                        intended.time(),
+                        TreeEdits.applied(intended.intended(), intended.model(), edits));
+    }
+
+    /** One question for all of them. Empty if the device does not tell, and was sent the same values before. */
+    private Optional<PresentTree> read(List<Match> lists, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+
+        try {
+            return Optional.of(device.around(
+                    lists.stream().map(list -> list.instance().path()).toList(), intended));
+        } catch (BackendRefusedException e) {
+            for (Match list : lists) {
+                if (held.stream()
+                        .flatMap(one -> Nodes.at(one, list.instance().path()).stream())
+                        .noneMatch(sent -> sent.node().equals(list.node()))) {
+                    throw new BackendRefusedException("the values of "
+                            + list.instance().path()
+                            + " cannot be changed: the device does not tell which others it has (" + e.getMessage()
+                            + "). Set connection/exclusive if nobody else configures the device");
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** The values of others keep their positions. Ours take the other positions, in our order. A new one stands before its successor, or last. */
+    private Edit merged(Match ours, NormalizedNode theirs) {
+        Instance at = ours.instance();
+        Set<String> sent = ours(at);
+        Set<String> wanted = texts(at.schema(), ours.node()).collect(Collectors.toSet());
+        Set<String> present = texts(at.schema(), theirs).collect(Collectors.toSet());
+        Iterator<?> next = values(ours.node()).iterator();
+        List<Object> all = new ArrayList<>();
+        values(theirs).forEach(value -> {
+            String text = text(at.schema(), value);
+            if (wanted.contains(text) && next.hasNext()) {
+                do {
+                    all.add(next.next());
+                } while (next.hasNext() && !present.contains(text(at.schema(), all.getLast())));
+            } else if (!sent.contains(text)) {
+                all.add(value);
+            }
+        });
+        next.forEachRemaining(all::add);
+        NormalizedNode node = LeafLists.node(at.schema(), all);
+        if (UserOrder.isSame(node, theirs)) {
+            inPlace.add(at.path());
+        }
+        return new Edit.Put(at.path(), JsonWriter.text(at.schema(), node), null);
+    }
+
+    /** Whether the device has a shared leaf-list already as it is to be. */
+    boolean isInPlace(Path list) {
+        return inPlace.contains(list);
+    }
+
+    /** What others have in a leaf-list that we delete. Empty if the device does not tell. */
+    Optional<NormalizedNode> rest(Instance list, LoadedModel model) throws BackendUnavailableException {
+        try {
+            return PresentTree.of(model, device.at(list), null)
+                    .tree()
+                    .readNode(list.id())
+                    .flatMap(node -> without(new Match(list, node), ours(list)));
+        } catch (BackendRefusedException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The values of a device's leaf-list that are in none of our configurations. */
+    static Optional<NormalizedNode> ofOthers(Match list, List<TargetSnapshot> ours) {
+        return without(list, sent(list.instance(), ours));
+    }
+
+    private Set<String> ours(Instance list) {
+        return Sets.difference(sent(list, held), prior.get(list.path()));
+    }
+
+    private static Optional<NormalizedNode> without(Match list, Set<String> sent) {
+        SchemaNode schema = list.instance().schema();
+        List<?> others = values(list.node())
+                .filter(value -> !sent.contains(text(schema, value)))
+                .toList();
+        return Optional.<NormalizedNode>of(LeafLists.node(schema, others))
+                .filter(node -> !others.isEmpty() && !Nodes.isDefault(schema, node));
+    }
+
+    private static Set<String> sent(Instance list, List<TargetSnapshot> ours) {
+        return ours.stream()
+                .flatMap(one -> Nodes.at(one, one.canonical(list.path())).stream())
+                .flatMap(sent -> texts(sent.instance().schema(), sent.node()))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<?> values(NormalizedNode node) {
+        return node instanceof LeafSetNode<?> list ? list.body().stream().map(NormalizedNode::body) : Stream.empty();
+    }
+
+    private static Stream<String> texts(SchemaNode schema, NormalizedNode list) {
+        return values(list).map(value -> text(schema, value));
+    }
+
+    private static String text(SchemaNode schema, Object value) {
+        return Notation.plain(schema.type().canonical(value));
+    }
+}

@@ -1,0 +1,5 @@
+/** Works out the gNMI operations that bring a backend from one configuration to another. */
+@NullMarked
+package dev.trimtab.southbound.diff;
+
+import org.jspecify.annotations.NullMarked;

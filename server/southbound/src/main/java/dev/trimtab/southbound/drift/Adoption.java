@@ -1,0 +1,19 @@
+package dev.trimtab.southbound.drift;
+
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+
+/** Makes what a backend has the configuration of its target. */
+@FunctionalInterface
+public interface Adoption {
+    /**
+     * Makes the changes, as one transaction.
+     *
+     * @param present revision of the target for which the changes were made
+     * @throws dev.trimtab.engine.failure.FailureException when that configuration is not valid; with {@code Conflict} if the target is at
+     *     another revision by now: what somebody has just changed is not undone
+     */
+    void commit(TargetId target, Revision present, List<Operation> operations);
+}

@@ -1,0 +1,143 @@
+package dev.trimtab.southbound.reconcile;
+
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.ResultStore;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configurations of which one target's backend may hold something: the one that it confirmed last, and those that were sent
+ * since and not answered. Their revisions are in the store, so that a restart forgets none.
+ *
+ * <p>Thread-safe. Each reconciler has its own, which begins where the one before it ended.
+ */
+public final class SentRevisions {
+    /** With more than these, nothing new is sent until the backend answers. */
+    static final int SNAPSHOTS_MAX = 100;
+
+    /** Kept for an adapter that is this server's alone. */
+    static final int OF_ADAPTER_MAX = 32;
+
+    private final BackendId backend;
+    private final ResultStore store;
+    private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
+    /** What {@link #sending} noted last and nothing answered yet; null if it was noted before. */
+    private @Nullable Revision fresh;
+
+    /** What the backend confirmed last; null if it has confirmed nothing. */
+    private @Nullable Revision confirmed;
+
+    private boolean ended;
+
+    public SentRevisions(BackendId backend, ResultStore store, Collection<TargetSnapshot> snapshots) {
+        this.confirmed = store.applied(backend).map(TargetResult::revision).orElse(null);
+        this.backend = backend;
+        this.store = store;
+        snapshots.forEach(snapshot -> this.snapshots.put(snapshot.revision(), snapshot));
+    }
+
+    public synchronized List<TargetSnapshot> snapshots() {
+        return List.copyOf(snapshots.values());
+    }
+
+    /** What the backend confirmed last; empty if all that it may hold was sent without an answer. */
+    public synchronized Optional<TargetSnapshot> confirmed() {
+        return Optional.ofNullable(confirmed).map(snapshots::get);
+    }
+
+    /** What was sent and not confirmed. */
+    synchronized List<TargetSnapshot> unconfirmed() {
+        return snapshots.values().stream()
+                .filter(one -> !one.revision().equals(confirmed))
+                .toList();
+    }
+
+    /** What to send when {@code intended} is wanted: that, or what was sent last when too much is not answered. */
+    synchronized TargetSnapshot next(TargetSnapshot intended) {
+        return snapshots.size() > SNAPSHOTS_MAX ? snapshots.lastEntry().getValue() : intended;
+    }
+
+    /**
+     * Notes that {@code next} is about to be sent. The note is durable when this returns.
+     *
+     * @return false if another reconciler has taken over, and nothing may be sent any more
+     */
+    synchronized boolean sending(TargetSnapshot next) {
+        fresh = null;
+        if (!ended && !snapshots.containsKey(next.revision())) {
+            Set<Revision> revisions = new TreeSet<>(snapshots.keySet());
+            revisions.add(next.revision());
+            store.hold(backend, revisions);
+            snapshots.put(next.revision(), next);
+            fresh = next.revision();
+        }
+        return !ended;
+    }
+
+    /**
+     * As {@link #sending}, but a refusal does not take the note back: some of the adapter's systems may keep their part.
+     *
+     * <p>One system that is away must not keep changes from the others. So of too many, one in the middle is dropped: that system has one of
+     * the oldest, and the others have one of the newest.
+     */
+    synchronized boolean sendingToAdapter(TargetSnapshot next) {
+        if (snapshots.size() >= OF_ADAPTER_MAX && !snapshots.containsKey(next.revision())) {
+            snapshots.remove(snapshots().get(OF_ADAPTER_MAX / 2).revision());
+        }
+        boolean isOurs = sending(next);
+        fresh = null;
+        return isOurs;
+    }
+
+    /** Whether something may still be sent; false if another reconciler has taken over, or the target has let go of its backend. */
+    synchronized boolean isOurs() {
+        return !ended;
+    }
+
+    /** The backend has {@code now} and nothing else of ours; the store is told with the result. */
+    public synchronized void confirmed(TargetSnapshot now) {
+        if (!ended) {
+            snapshots.clear();
+            snapshots.put(now.revision(), now);
+            confirmed = now.revision();
+        }
+    }
+
+    /** The backend has taken a part of what was sent last, so a refusal of the rest does not take the note back. */
+    synchronized void keptPart() {
+        fresh = null;
+    }
+
+    /** The backend did not take what was sent last; an earlier try of the same may still have reached it. */
+    synchronized void refused() {
+        if (!ended && fresh != null) {
+            snapshots.remove(fresh);
+            fresh = null;
+            store.hold(backend, snapshots.keySet());
+        }
+    }
+
+    /** The device has rolled a confirmed commit back. What it has at those places now may be somebody else's. */
+    synchronized void rolledBack(Revision revision) {
+        if (!ended && !revision.equals(confirmed) && snapshots.remove(revision) != null) {
+            store.hold(backend, snapshots.keySet());
+        }
+    }
+
+    /** Ends the use by one reconciler and gives the next one what is held. */
+    public synchronized SentRevisions handOver() {
+        ended = true;
+        var next = new SentRevisions(backend, store, snapshots.values());
+        next.confirmed = confirmed;
+        return next;
+    }
+}

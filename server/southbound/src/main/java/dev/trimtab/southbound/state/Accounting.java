@@ -1,0 +1,110 @@
+package dev.trimtab.southbound.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Remark;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What an adapter says is not in effect of one target's configuration. Thread-safe. Source: ADR 44. */
+public final class Accounting {
+    private static final Logger log = LoggerFactory.getLogger(Accounting.class);
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Path ACCOUNTING = Path.parse("/trimtab-adapter:accounting");
+    private static final Set<String> STATUSES = Set.of("refused", "not-sent", "differs", "not-needed");
+
+    private final StateReport report;
+    private volatile @Nullable Answer last;
+
+    /** @param notNeeded null until somebody has asked for it */
+    private record Answer(
+            Backend adapter, List<Remark> notInEffect, AtomicReference<@Nullable List<Remark>> notNeeded) {}
+
+    public Accounting(StateReport report) {
+        this.report = report;
+    }
+
+    /** Asks an adapter after it has answered a Set. */
+    public void refresh(Backend adapter) throws BackendUnavailableException {
+        try {
+            last = new Answer(adapter, read(adapter, "not-in-effect"), new AtomicReference<>());
+        } catch (BackendRefusedException e) {
+            log.atDebug().setCause(e).log("the adapter has no accounting");
+            last = null;
+        }
+        report.partlyInEffect(notInEffect().map(remarks -> !remarks.isEmpty()).orElse(false));
+    }
+
+    /** What should have an effect and has none; empty while that is not known. */
+    public Optional<List<Remark>> notInEffect() {
+        return Optional.ofNullable(last).map(Answer::notInEffect);
+    }
+
+    /** That, and what asks nothing of a system as far as the adapter tells it now. */
+    public Optional<List<Remark>> all() {
+        return Optional.ofNullable(last)
+                .map(answer -> Stream.concat(answer.notInEffect.stream(), notNeeded(answer).stream())
+                        .toList());
+    }
+
+    private static List<Remark> notNeeded(Answer answer) {
+        if (answer.notNeeded.get() == null && answer.adapter.session() != 0) {
+            try {
+                answer.notNeeded.set(read(answer.adapter, "not-needed"));
+            } catch (BackendRefusedException | BackendUnavailableException e) {
+                log.atDebug().setCause(e).log("the adapter does not tell what is not needed");
+            }
+        }
+        return Objects.requireNonNullElse(answer.notNeeded.get(), List.of());
+    }
+
+    private static List<Remark> read(Backend adapter, String list)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<Remark> remarks = new ArrayList<>();
+        try {
+            for (Backend.Reading reading : adapter.readState(ACCOUNTING.child(list))) {
+                if (reading.value() instanceof Value.Json(byte[] text, boolean _)) {
+                    collect(JSON.readTree(text), remarks);
+                }
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw new BackendRefusedException("its accounting cannot be read: " + e.getMessage());
+        }
+        return remarks.stream()
+                .sorted(Comparator.comparing(remark -> remark.path().toString()))
+                .toList();
+    }
+
+    /** An adapter may answer with the list, or with each entry. */
+    private static void collect(JsonNode json, List<Remark> remarks) {
+        if (member(json, "path").isEmpty()) {
+            json.forEach(inner -> collect(inner, remarks));
+            return;
+        }
+        String status = member(json, "status");
+        remarks.add(new Remark(
+                Path.parse(member(json, "path")),
+                STATUSES.contains(status) ? status : "not-sent",
+                member(json, "reason"),
+                member(json, "enforced")));
+    }
+
+    private static String member(JsonNode entry, String name) {
+        return entry.path(entry.has(name) ? name : "trimtab-adapter:" + name).asText();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.trimtab.southbound.state;
+
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.ModuleInfo;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Backend.Module;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out in each new session what a backend says of itself: the modules that it has, the systems behind it, and the state that it
+ * reports. The reconciler does not wait for any of it.
+ *
+ * <p>Thread-safe.
+ */
+public final class Observation {
+    private static final Logger log = LoggerFactory.getLogger(Observation.class);
+    private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
+
+    private final BackendId id;
+    private final LoadedModel model;
+    private final Targets targets;
+    private final StateReport report;
+    private final InstantSource clock;
+    private final InitialSync initialSync;
+    private final int leavesMax;
+    private long session;
+
+    public Observation(
+            BackendId id,
+            LoadedModel model,
+            Targets targets,
+            StateReport report,
+            InstantSource clock,
+            InitialSync initialSync,
+            int leavesMax) {
+        this.leavesMax = leavesMax;
+        this.id = id;
+        this.model = model;
+        this.targets = targets;
+        this.report = report;
+        this.clock = clock;
+        this.initialSync = initialSync;
+    }
+
+    /** Begins with a session that it has not seen. */
+    public synchronized void look(Backend backend) {
+        long now = backend.session();
+        if (now != session && now != 0) {
+            Thread.ofVirtual().name("trimtab-observe-" + id).start(() -> observe(backend, now));
+            Thread.ofVirtual().name("trimtab-subscribe-" + id).start(() -> followState(backend, now));
+        }
+        session = now;
+    }
+
+    private void followState(Backend backend, long now) {
+        try {
+            if (hasState(model.root())) {
+                initialSync.awaitEnd();
+                new ReportSubscription(
+                                backend, now, Path.ROOT, () -> new Reported(id, model, targets, clock, leavesMax))
+                        .begin();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void observe(Backend backend, long now) {
+        try {
+            // A session outlasts a wrong password, and a backend that is still starting.
+            int failures = 0;
+            while (backend.session() == now && !identify(backend, now)) {
+                Thread.sleep(RETRIES.after(++failures));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Compares the modules, and follows the systems of an adapter; false if the backend did not answer. */
+    private boolean identify(Backend backend, long now) {
+        try {
+            List<Module> modules = modules(backend);
+            report.modules(modules.isEmpty() ? List.of() : differences(model.modules(), modules));
+            if (SystemsBehind.areToldWith(modules)) {
+                new ReportSubscription(backend, now, SystemsBehind.SYSTEMS, () -> new SystemsBehind(report::systems))
+                        .begin();
+            } else {
+                report.systems(List.of());
+            }
+            return true;
+        } catch (BackendUnavailableException e) {
+            log.atDebug().addKeyValue("target", id).setCause(e).log("the backend did not name its modules");
+            return false;
+        }
+    }
+
+    /** None where the backend does not tell, as many devices do not. */
+    public static List<Module> modules(Backend backend) throws BackendUnavailableException {
+        try {
+            return backend.modules();
+        } catch (BackendRefusedException e) {
+            return List.of();
+        }
+    }
+
+    /** What the target's model has and the backend has not, or has in another version; a sentence each. */
+    static List<String> differences(List<ModuleInfo> wanted, List<Module> present) {
+        Map<String, String> versions = new HashMap<>();
+        present.forEach(module -> versions.put(module.name(), module.version()));
+        List<String> differences = new ArrayList<>();
+        for (ModuleInfo module : wanted) {
+            String version = versions.get(module.name());
+            if (version == null) {
+                differences.add(module.name() + ": the backend does not have it");
+            } else if (!version.isEmpty()
+                    && !module.version().isEmpty()
+                    && !version.equals(module.version())
+                    && !version.equals(module.revision())) {
+                differences.add(module.name() + ": the backend has " + version + ", the model " + module.version());
+            }
+        }
+        return differences;
+    }
+
+    /** Whether there is state at or below a node. */
+    public static boolean hasState(SchemaNode node) {
+        return !node.config() || node.children().stream().anyMatch(Observation::hasState);
+    }
+}

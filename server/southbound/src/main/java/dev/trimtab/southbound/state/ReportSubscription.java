@@ -1,0 +1,76 @@
+package dev.trimtab.southbound.state;
+
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.ReportListener;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Follows what a backend reports at one path for as long as a session lasts. Reports may end before the session does, because they have a
+ * connection of their own: then it asks for them again after a pause, which gets longer while they do not last.
+ */
+final class ReportSubscription {
+    private static final Backoff RETRIES = new Backoff(Duration.ofMillis(500), Duration.ofMinutes(1));
+
+    private final Backend backend;
+    private final long session;
+    private final Path path;
+    private final Supplier<ReportListener> followers;
+
+    /** @param followers gives a new one each time, because everything is told anew */
+    ReportSubscription(Backend backend, long session, Path path, Supplier<ReportListener> followers) {
+        this.backend = backend;
+        this.session = session;
+        this.path = path;
+        this.followers = followers;
+    }
+
+    void begin() {
+        begin(0);
+    }
+
+    /** @param failures how many attempts in a row did not last */
+    private void begin(int failures) {
+        if (backend.session() == session) {
+            backend.follow(path, new Attempt(followers.get(), failures));
+        }
+    }
+
+    private final class Attempt implements ReportListener {
+        private final ReportListener follower;
+        private final int failures;
+        private final long begun = System.nanoTime();
+
+        Attempt(ReportListener follower, int failures) {
+            this.follower = follower;
+            this.failures = failures;
+        }
+
+        @Override
+        public void told(List<Path> gone, List<Reading> news) {
+            follower.told(gone, news);
+        }
+
+        @Override
+        public void flush() {
+            follower.flush();
+        }
+
+        @Override
+        public void ended(boolean refused) {
+            follower.ended(refused);
+            if (!refused) {
+                boolean lasted = System.nanoTime() - begun > RETRIES.max().toNanos();
+                int now = lasted ? 1 : failures + 1;
+                CompletableFuture.delayedExecutor(RETRIES.after(now).toMillis(), TimeUnit.MILLISECONDS)
+                        .execute(() -> begin(now));
+            }
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.trimtab.southbound.state;
+
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Decoded;
+import dev.trimtab.engine.json.FittingReader;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.CanonicalPaths;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Value;
+import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.ReportListener;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
+import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The state that one target's backend reports: the newest value of each leaf, and no more leaves than a setting allows.
+ *
+ * <p>However many values come, the target shows the newest about {@value #PACE_MILLIS} ms later, in one step. Nothing of this is in the log
+ * or in the feed. Thread-safe.
+ */
+final class Reported implements ReportListener {
+    private static final Logger log = LoggerFactory.getLogger(Reported.class);
+    private static final long PACE_MILLIS = 50;
+    private static final JsonWriter.Options STATE = new JsonWriter.Options(true, false, Content.STATE, 0);
+
+    private final BackendId backend;
+    private final LoadedModel model;
+    private final Targets targets;
+    private final InstantSource clock;
+    private final int leavesMax;
+    private DataTree tree;
+    /** What came since the target was shown last; null if nothing did. */
+    private @Nullable TreeDraft draft;
+
+    private int leaves;
+    private boolean wasFull;
+    private boolean ended;
+
+    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock, int leavesMax) {
+        this.leavesMax = leavesMax;
+        this.backend = backend;
+        this.model = model;
+        this.targets = targets;
+        this.clock = clock;
+        this.tree = model.newOperationalTree();
+    }
+
+    @Override
+    public synchronized void told(List<Path> gone, List<Reading> news) {
+        if (ended) {
+            return;
+        }
+        if (draft == null) {
+            draft = new TreeDraft(tree.takeSnapshot().newModification());
+            CompletableFuture.delayedExecutor(PACE_MILLIS, TimeUnit.MILLISECONDS)
+                    .execute(this::flush);
+        }
+        TreeDraft now = draft;
+        gone.forEach(path -> delete(now, path));
+        news.forEach(reading -> put(now, reading));
+    }
+
+    private void delete(TreeDraft now, Path path) {
+        try {
+            for (Match match : PathResolver.expand(model, CanonicalPaths.of(model, path, null), now)) {
+                leaves -= count(match);
+                TreeEdits.delete(now, match.instance());
+            }
+        } catch (FailureException e) {
+            log.atDebug()
+                    .addKeyValue("target", backend)
+                    .addKeyValue("path", path)
+                    .log("not in the model");
+        }
+    }
+
+    private static int count(Match match) {
+        int[] count = {0};
+        Leaves.walk(match.instance(), match.node(), STATE, Visibility.ALL, Existence.STORED, (_, _, _) -> count[0]++);
+        return count[0];
+    }
+
+    private void put(TreeDraft now, Reading reading) {
+        try {
+            Decoded decoded = FittingReader.read(model, reading.path(), reading.value());
+            if (decoded.node() != null) {
+                Instance at = PathResolver.resolve(model, reading.path());
+                Leaves.walk(at, decoded.node(), STATE, Visibility.ALL, Existence.STORED, (path, schema, value) -> {
+                    if (!schema.config()) {
+                        putLeaf(now, CanonicalPaths.of(model, path, null), value);
+                    }
+                });
+            }
+        } catch (FailureException e) {
+            log.atDebug()
+                    .addKeyValue("target", backend)
+                    .addKeyValue("path", reading.path())
+                    .log("not in the model");
+        }
+    }
+
+    private void putLeaf(TreeDraft now, Path path, Value value) {
+        Instance leaf = PathResolver.resolve(model, path);
+        if (now.read(leaf.id()).isEmpty()) {
+            if (leaves == leavesMax) {
+                if (!wasFull) {
+                    log.atWarn()
+                            .addKeyValue("target", backend)
+                            .addKeyValue("leaves", leaves)
+                            .log("reported state is incomplete; raise the setting reported-leaves-max");
+                }
+                wasFull = true;
+                return;
+            }
+            leaves++;
+        }
+        Decoded decoded = FittingReader.read(model, path, value);
+        if (decoded.node() != null) {
+            TreeEdits.put(now, model, leaf, decoded.node());
+        }
+    }
+
+    @Override
+    public synchronized void flush() {
+        if (ended || draft == null) {
+            return;
+        }
+        try {
+            DataTreeModification modification = draft.finish();
+            tree.validate(modification);
+            tree.commit(tree.prepare(modification));
+            targets.show(backend.target(), backend.name(), model, tree.takeSnapshot(), clock.instant());
+        } catch (DataValidationFailedException e) {
+            log.atWarn().addKeyValue("target", backend).setCause(e).log("reported state does not fit together");
+            tree = model.newOperationalTree();
+            leaves = 0;
+        }
+        draft = null;
+    }
+
+    /** The target shows nothing of it any more: nobody knows whether it is still so. */
+    @Override
+    public synchronized void ended(boolean refused) {
+        if (!ended) {
+            ended = true;
+            targets.show(backend.target(), backend.name(), model, null, clock.instant());
+        }
+    }
+}

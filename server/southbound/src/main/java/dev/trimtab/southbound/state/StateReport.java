@@ -1,0 +1,355 @@
+package dev.trimtab.southbound.state;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Revision;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Shows how one backend stands, as a part of its {@link TargetState}. Thread-safe: what is
+ * found out last is shown last.
+ */
+public final class StateReport {
+    /** Begins the error of a backend that has no way to be read. */
+    public static final String CANNOT_BE_READ = "the backend does not tell what it has: ";
+
+    private static final int ERROR_MAX = 1024;
+    private static final int DIFFERENCES_MAX = 100;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final TargetState target;
+    private final String backend;
+    private final InstantSource clock;
+    private final Path state;
+    private boolean ended;
+    private volatile boolean connected;
+    /** How the backend itself stands to the intended configuration. */
+    private String sync = "pending";
+
+    private String progress = "";
+
+    private List<SystemHealth> systems = List.of();
+    /** How many the last comparison found. */
+    private int differences;
+    /** Why it is not known what the backend has; empty while there is evidence. A comparison that begins later clears it. */
+    private String unverified = "";
+    /** Counts the reasons for doubt. */
+    private long doubts;
+    /** Whether a Set that got no answer may still overwrite something. */
+    private boolean awaitsLateSet;
+
+    private final SequencedSet<Path> leftBehind = new LinkedHashSet<>();
+
+    public StateReport(TargetState target, String backend, InstantSource clock) {
+        this.target = target;
+        this.backend = backend;
+        this.clock = clock;
+        this.state = target.of(backend);
+    }
+
+    public synchronized void term(long term) {
+        put(leaf("term", Long.toString(term)), leaf("connection", "connecting"), sync("pending"));
+    }
+
+    /** Takes back what was found out with settings that count no more. The next report knows nothing of it, and would leave it there. */
+    public synchronized void withdraw() {
+        List<Edit> edits = new ArrayList<>();
+        systems.forEach(system -> edits.add(new Edit.Delete(entry(system), "{}")));
+        edits.add(new Edit.Delete(state.child("drift"), "{}"));
+        edits.add(new Edit.Delete(state.child("left-behind"), "[]"));
+        edits.add(new Edit.Delete(state.child("partly-in-effect"), "true"));
+        edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
+        report(edits);
+        end();
+    }
+
+    /** Reports nothing any more: a reconciler that is still busy does not speak for the one that follows it. */
+    public synchronized void end() {
+        ended = true;
+    }
+
+    public void intended(Revision revision) {
+        put(leaf("intended-revision", revision.toString()));
+    }
+
+    /**
+     * There is no connection.
+     *
+     * @param problem why; empty where that is not known
+     */
+    public synchronized void disconnected(String problem) {
+        connected = false;
+        if (!problem.isEmpty()) {
+            put(error(problem));
+        }
+        put(leaf("connection", "connecting"), sync("unreachable"));
+    }
+
+    public void connected() {
+        connected = true;
+        put(leaf("connection", "connected"));
+    }
+
+    public synchronized void pending() {
+        put(sync("pending"));
+    }
+
+    /**
+     * The backend has confirmed a revision.
+     *
+     * @param isThreatened whether a Set that got no answer may still overwrite something of it
+     */
+    public synchronized void applied(Revision revision, boolean isThreatened) {
+        awaitsLateSet = isThreatened;
+        List<Edit> edits = new ArrayList<>();
+        edits.add(doubt());
+        edits.add(sync("in-sync"));
+        edits.add(leaf("applied-revision", revision.toString()));
+        edits.add(contact());
+        report(edits);
+    }
+
+    /** Nothing says "in sync" until a comparison that begins from now on has found no difference. */
+    public synchronized void unverified(String reason) {
+        doubts++;
+        unverified = reason;
+        if (sync.equals("in-sync")) {
+            put(doubt(), sync(sync));
+        }
+    }
+
+    /** For {@link #drift}; asked before a comparison begins. */
+    public synchronized long doubts() {
+        return doubts;
+    }
+
+    private Edit doubt() {
+        if (awaitsLateSet) {
+            return error("an earlier Set got no answer and may still arrive; what it touched will be sent again");
+        }
+        return unverified.isEmpty() ? new Edit.Delete(state.child("last-error"), "\"\"") : error(unverified);
+    }
+
+    /** Whether an adapter does not send something that is configured. */
+    void partlyInEffect(boolean isPartly) {
+        Path leaf = state.child("partly-in-effect");
+        put(isPartly ? new Edit.Put(leaf, "true", null) : new Edit.Delete(leaf, "true"));
+    }
+
+    /** Whether the backend gets the term with each change. */
+    public void arbitration(boolean isUsed) {
+        put(new Edit.Put(state.child("master-arbitration"), json(isUsed), null));
+    }
+
+    /** The entries that were deleted here and are still on the backend, the oldest first. */
+    public synchronized List<Path> leftBehind() {
+        return List.copyOf(leftBehind);
+    }
+
+    public synchronized void leftBehind(List<Path> more, List<Path> gone) {
+        boolean isChanged = leftBehind.removeAll(gone);
+        if (!leftBehind.addAll(more) && !isChanged) {
+            return;
+        }
+        while (leftBehind.size() > DIFFERENCES_MAX) {
+            leftBehind.removeFirst();
+        }
+        Path list = state.child("left-behind");
+        put(
+                leftBehind.isEmpty()
+                        ? new Edit.Delete(list, "[]")
+                        : new Edit.Put(
+                                list,
+                                json(leftBehind.stream().map(Path::toString).toList()),
+                                null));
+    }
+
+    public synchronized void refused(String reason) {
+        put(sync("refused"), error(reason), contact());
+    }
+
+    /** What the backend has refused is about to be sent again. */
+    public synchronized void retrying() {
+        if (hasRefused()) {
+            pending();
+        }
+    }
+
+    public synchronized boolean hasRefused() {
+        return sync.equals("refused");
+    }
+
+    /** The backend is still at work on a change. */
+    public synchronized void unfinished(String howFar) {
+        put(sync("pending"), error(howFar), contact());
+        progress = howFar;
+    }
+
+    /** What the backend said last of a change that it is still at work on; empty if there is none. */
+    public synchronized String progress() {
+        return progress;
+    }
+
+    public synchronized void unreachable(String reason) {
+        put(sync("unreachable"), error(reason));
+    }
+
+    /** What differs between the model and the modules that the backend says it has. */
+    void modules(List<String> differences) {
+        List<Edit> edits = new ArrayList<>();
+        edits.add(new Edit.Delete(state.child("module-difference"), "[]"));
+        if (!differences.isEmpty()) {
+            List<String> some = differences.subList(0, Math.min(differences.size(), DIFFERENCES_MAX));
+            edits.add(new Edit.Put(state.child("module-difference"), json(some), null));
+        }
+        report(edits);
+    }
+
+    /** How the systems behind the backend are; none for a backend that is the system itself. */
+    synchronized void systems(List<SystemHealth> now) {
+        List<Edit> edits = new ArrayList<>();
+        Set<SystemHealth> before = new HashSet<>(systems);
+        Set<SystemHealth> after = new HashSet<>(now);
+        for (SystemHealth system : systems) {
+            if (!after.contains(system)) {
+                edits.add(new Edit.Delete(entry(system), "{}"));
+            }
+        }
+        for (SystemHealth system : now) {
+            if (!before.contains(system)) {
+                Map<String, Object> leaves = new TreeMap<>(system.leaves());
+                if (!system.leftBehind().isEmpty()) {
+                    leaves.put(SystemHealth.LEFT_BEHIND, system.leftBehind());
+                }
+                if (!system.alarms().isEmpty()) {
+                    leaves.put(SystemHealth.ALARM, system.alarms());
+                }
+                leaves.put("name", system.name());
+                leaves.put("status", system.status().text());
+                edits.add(new Edit.Put(entry(system), json(leaves), null));
+            }
+        }
+        systems = List.copyOf(now);
+        edits.add(sync(sync));
+        report(edits);
+    }
+
+    /** Whether every system behind the backend has what was intended, as far as it is known. */
+    public synchronized boolean areSystemsInSync() {
+        return systems.stream().allMatch(system -> system.status() == SystemHealth.Status.IN_SYNC);
+    }
+
+    /** Whether a system behind the backend cannot be asked what it holds. */
+    public synchronized boolean hasUnverifiableSystem() {
+        return systems.stream().anyMatch(system -> system.status() == SystemHealth.Status.NOT_VERIFIED);
+    }
+
+    private Path entry(SystemHealth system) {
+        return state.child(new PathElement("system", Map.of("name", system.name())));
+    }
+
+    /** Nothing says "in sync" while a system behind the backend is not, or differs from the configuration. */
+    private synchronized Edit sync(String ofBackend) {
+        sync = ofBackend;
+        progress = ofBackend.equals("pending") ? progress : "";
+        return leaf("sync", ofBackend.equals("in-sync") ? confirmed() : ofBackend);
+    }
+
+    private String confirmed() {
+        SystemHealth.Status worst = systems.stream()
+                .map(SystemHealth::status)
+                .max(Comparator.naturalOrder())
+                .orElse(SystemHealth.Status.IN_SYNC);
+        return switch (worst) {
+            case IN_SYNC, NOT_VERIFIED -> {
+                if (differences > 0) {
+                    yield "drifted";
+                }
+                yield awaitsLateSet || !unverified.isEmpty() || worst == SystemHealth.Status.NOT_VERIFIED
+                        ? "not-verified"
+                        : "in-sync";
+            }
+            case WAITING -> "pending";
+            case REFUSED, UNREACHABLE -> worst.text();
+        };
+    }
+
+    /**
+     * The backend was compared with what it was given.
+     *
+     * @param doubtsBefore what {@link #doubts} answered when the comparison began
+     */
+    public synchronized void drift(int found, long doubtsBefore) {
+        differences = found;
+        if (doubts == doubtsBefore && !unverified.isEmpty()) {
+            unverified = "";
+            if (sync.equals("in-sync")) {
+                put(doubt());
+            }
+        }
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        put(
+                new Edit.Put(state.child("drift"), json(Map.of("checked", now.toString(), "differences", found)), null),
+                sync(sync));
+    }
+
+    /** Whether the last comparison found differences. */
+    public synchronized boolean differs() {
+        return differences > 0;
+    }
+
+    public void problem(String reason) {
+        put(error(reason));
+    }
+
+    /** Whether there is a connection to the backend. */
+    public boolean isConnected() {
+        return connected;
+    }
+
+    private Edit error(String reason) {
+        return leaf("last-error", reason.length() > ERROR_MAX ? reason.substring(0, ERROR_MAX) : reason);
+    }
+
+    private Edit contact() {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        return leaf("last-contact", now.toString());
+    }
+
+    private void put(Edit... edits) {
+        report(List.of(edits));
+    }
+
+    private synchronized void report(List<Edit> edits) {
+        if (!ended) {
+            target.report(backend, edits);
+        }
+    }
+
+    /** RFC 7951 writes 64-bit numbers, enumerations and text all as strings. */
+    private Edit leaf(String name, String text) {
+        return new Edit.Put(state.child(name), json(text), null);
+    }
+
+    private static String json(Object value) {
+        try {
+            return JSON.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("texts are always JSON", e);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package dev.trimtab.southbound.state;
+
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.TargetId;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shows what all reports say, many at a time: a thousand targets that begin together would wait for one another otherwise, and no
+ * change waits until it is shown as pending.
+ *
+ * <p>Thread-safe.
+ */
+public final class StateReports implements Controller {
+    private static final Logger log = LoggerFactory.getLogger(StateReports.class);
+    private static final int BATCH_MAX = 500;
+
+    private final Targets targets;
+    private final InstantSource clock;
+    private final BlockingQueue<List<Edit>> queue = new LinkedBlockingQueue<>(10_000);
+
+    public StateReports(Targets targets, InstantSource clock) {
+        this.targets = targets;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "target-states";
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
+    }
+
+    /** Shows the edits soon, after all that were given before. Waits while too many are not shown yet. */
+    void add(List<Edit> edits) {
+        try {
+            queue.put(edits);
+        } catch (InterruptedException e) { // whoever reports is being ended
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void run(Context context) throws InterruptedException {
+        List<List<Edit>> batch = new ArrayList<>();
+        while (!context.isStopping()) {
+            batch.add(queue.take());
+            queue.drainTo(batch, BATCH_MAX - 1);
+            show(batch);
+            batch.clear();
+            context.succeeded();
+        }
+    }
+
+    private void show(List<List<Edit>> batch) {
+        try {
+            targets.report(TargetId.SYSTEM, batch.stream().flatMap(List::stream).toList(), clock.instant());
+        } catch (RuntimeException e) {
+            if (batch.size() > 1) {
+                batch.forEach(one -> show(List.of(one))); // one that is wrong keeps no other from being shown
+            } else {
+                log.atError().setCause(e).log("the state of a target cannot be shown");
+            }
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.trimtab.southbound.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Severity;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How one system behind an adapter is.
+ *
+ * @param leaves what else the adapter says, as {@code trimtab-adapter} has it: {@code since}, {@code reason}, {@code address}
+ * @param leftBehind objects that the adapter found with its mark, and leaves alone
+ * @param alarms the leaves of each entry of that list
+ */
+record SystemHealth(
+        String name,
+        Status status,
+        Map<String, String> leaves,
+        List<String> leftBehind,
+        List<Map<String, String>> alarms) {
+    static final String ALARM = "alarm";
+    static final String LEFT_BEHIND = "left-behind";
+    private static final int LEFT_BEHIND_MAX = 100;
+    static final int ALARMS_MAX = 100;
+    private static final int ALARM_NAME_MAX = 100;
+    private static final int ALARM_TEXT_MAX = 1024;
+
+    /** From the best to the worst. */
+    enum Status {
+        IN_SYNC("in-sync"),
+        NOT_VERIFIED("not-verified"),
+        WAITING("waiting"),
+        UNREACHABLE("unreachable"),
+        REFUSED("refused");
+
+        private final String text;
+
+        Status(String text) {
+            this.text = text;
+        }
+
+        /** As the model writes it. */
+        String text() {
+            return text;
+        }
+
+        /** A word that is not known is nothing to rely on. */
+        static Status of(String text) {
+            for (Status status : values()) {
+                if (status.text.equals(text)) {
+                    return status;
+                }
+            }
+            return WAITING;
+        }
+    }
+
+    SystemHealth {
+        leaves = Map.copyOf(leaves);
+        leftBehind = leftBehind.stream().distinct().limit(LEFT_BEHIND_MAX).toList();
+    }
+
+    static SystemHealth of(String name, ObjectNode told) {
+        return new SystemHealth(
+                name,
+                Status.of(told.path("status").asText()),
+                Stream.of("since", "reason", "address")
+                        .filter(told::has)
+                        .collect(Collectors.toMap(
+                                leaf -> leaf, leaf -> told.path(leaf).asText())),
+                told.path(LEFT_BEHIND).valueStream().map(JsonNode::asText).toList(),
+                alarms(told.path(ALARM)));
+    }
+
+    /** An adapter of its own process may say anything, and one wrong entry must not hide the system's status. */
+    private static List<Map<String, String>> alarms(JsonNode list) {
+        Map<String, Map<String, String>> byName = new TreeMap<>();
+        list.valueStream().limit(ALARMS_MAX).forEach(alarm -> {
+            String name = Finding.printable(SystemsBehind.member(alarm, "name").asText(), ALARM_NAME_MAX);
+            String severity = SystemsBehind.member(alarm, "severity").asText();
+            boolean isKnown =
+                    Stream.of(Severity.values()).anyMatch(one -> one.word().equals(severity));
+            byName.put(
+                    name,
+                    Map.of(
+                            "name",
+                            name,
+                            "severity",
+                            isKnown ? severity : Severity.INDETERMINATE.word(),
+                            "text",
+                            Finding.printable(
+                                    SystemsBehind.member(alarm, "text").asText(), ALARM_TEXT_MAX)));
+        });
+        byName.remove("");
+        return List.copyOf(byName.values());
+    }
+}

@@ -1,0 +1,120 @@
+package dev.trimtab.southbound.state;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Shows how one target's backends stand, under {@code /system/targets/target/state}. With named backends, each has an entry in
+ * {@code backend}, and the fields beside that list show the worst one. Thread-safe.
+ */
+public final class TargetState {
+    /** The values of {@code sync} as JSON, from the best to the worst. */
+    private static final List<String> SYNC = Stream.of(
+                    "in-sync", "not-verified", "pending", "drifted", "unreachable", "refused")
+            .map(value -> '"' + value + '"')
+            .toList();
+
+    private static final String PARTLY = "partly-in-effect";
+
+    private final StateReports reports;
+    private final Path entry;
+    private final Path state;
+    private final boolean hasNamedBackends;
+    /** The fields of each backend, and those that are shown for the target, as JSON by their names. */
+    private final Map<String, Map<String, String>> fields = new TreeMap<>();
+
+    private Map<String, String> shown = Map.of();
+
+    /** @param backends their names */
+    public TargetState(TargetId target, Set<String> backends, StateReports reports) {
+        this.reports = reports;
+        this.entry = Path.parse("/system/targets").child(new PathElement("target", Map.of("name", target.value())));
+        this.state = entry.child("state");
+        this.hasNamedBackends = !Set.of(BackendId.DEFAULT).containsAll(backends);
+        backends.forEach(name -> fields.put(name, new HashMap<>()));
+    }
+
+    /** The target has no backend: nothing else is known of it. */
+    public void unconnected() {
+        reports.add(List.of(
+                new Edit.Delete(state, "{}"),
+                new Edit.Put(state.child("connection"), "\"none\"", null),
+                new Edit.Put(state.child("sync"), "\"none\"", null)));
+    }
+
+    /** The target is gone. */
+    public void removed() {
+        reports.add(List.of(new Edit.Delete(entry, "{}")));
+    }
+
+    /** Takes back the backends' entries, after their reports have ended. */
+    public void withdraw() {
+        if (hasNamedBackends) {
+            reports.add(List.of(new Edit.Delete(state, "{}")));
+        }
+    }
+
+    /** Where a backend's fields are. */
+    Path of(String backend) {
+        return hasNamedBackends ? state.child(new PathElement("backend", Map.of("name", backend))) : state;
+    }
+
+    /** Shows edits of the children of {@link #of}. */
+    synchronized void report(String backend, List<Edit> edits) {
+        if (!hasNamedBackends) {
+            reports.add(edits);
+            return;
+        }
+        List<Edit> all = new ArrayList<>(edits);
+        Map<String, String> own = requireNonNull(fields.get(backend));
+        for (Edit edit : edits) {
+            PathElement field = edit.path().elements().getLast();
+            String json = edit instanceof Edit.Put put ? put.json() : null;
+            if (field.keys().isEmpty()) {
+                own.compute(field.name(), (_, _) -> json);
+            } else { // the target lists the systems of all its backends
+                Path system = state.child(field);
+                all.add(json == null ? new Edit.Delete(system, "{}") : new Edit.Put(system, json, null));
+            }
+        }
+        showWorst(all);
+        reports.add(all);
+    }
+
+    private void showWorst(List<Edit> edits) {
+        Map<String, String> now = new HashMap<>(Collections.max(
+                fields.values(),
+                Comparator.comparingInt(one -> SYNC.indexOf(one.getOrDefault("sync", "\"pending\"")))));
+        now.putIfAbsent("sync", "\"pending\"");
+        now.putIfAbsent("connection", "\"connecting\"");
+        if (fields.values().stream().anyMatch(one -> one.containsKey(PARTLY))) {
+            now.put(PARTLY, "true");
+        }
+        Map<String, String> before = shown;
+        before.forEach((name, json) -> {
+            if (!json.equals(now.get(name))) {
+                edits.add(new Edit.Delete(state.child(name), json));
+            }
+        });
+        now.forEach((name, json) -> {
+            if (!json.equals(before.get(name))) {
+                edits.add(new Edit.Put(state.child(name), json, null));
+            }
+        });
+        shown = now;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.trimtab.southbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.Outcomes;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.core.transaction.TestModels;
+import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.ApplyObserver;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.diff.PriorValues;
+import dev.trimtab.southbound.reconcile.Backlog;
+import dev.trimtab.southbound.reconcile.LateSets;
+import dev.trimtab.southbound.reconcile.Mastership;
+import dev.trimtab.southbound.reconcile.Reconciler;
+import dev.trimtab.southbound.reconcile.Releases;
+import dev.trimtab.southbound.reconcile.Results;
+import dev.trimtab.southbound.reconcile.SentRevisions;
+import dev.trimtab.southbound.state.Accounting;
+import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.state.StateReports;
+import dev.trimtab.southbound.state.TargetState;
+import java.lang.reflect.Proxy;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+class RemovedTargetTest {
+    private static final TargetId SHOP = new TargetId("shop");
+
+    /** The reconciler has just begun to look when the target is removed: its configuration is shown as empty a moment later. */
+    @Test
+    void backendIsNotToldToDeleteEverything() {
+        try (var server = new TestServer(TestModels.all())) {
+            server.commit(TestServer.update(TargetId.SYSTEM, "/system/targets/target[name=shop]", """
+                {"model":"shop","version":"1.0.0","connection":{"address":"127.0.0.1","exclusive":true}}\
+                """));
+            TargetSettings settings = server.targets().settings(SHOP).orElseThrow();
+            List<Object> sent = new CopyOnWriteArrayList<>();
+            var backlog = new Backlog();
+            var backend = (Backend) Proxy.newProxyInstance(
+                    Backend.class.getClassLoader(), new Class<?>[] {Backend.class}, (_, call, arguments) -> {
+                        switch (call.getName()) {
+                            case "session" -> {
+                                backlog.close(); // one look is enough
+                                return 1L;
+                            }
+                            case "features" -> {
+                                return Backend.Features.NONE;
+                            }
+                            case "modules" -> {
+                                return List.of();
+                            }
+                            case "inspection", "rollbackTimer" -> {
+                                return Optional.empty();
+                            }
+                            case "set" -> sent.add(arguments[0]);
+                            default -> {}
+                        }
+                        return null;
+                    });
+            var held = new SentRevisions(BackendId.of(SHOP), ConfigStore.inMemory(), List.of());
+            held.handOver(); // this comes first
+            var report = new StateReport(
+                    new TargetState(SHOP, Set.of("default"), new StateReports(server.targets(), Clock.systemUTC())),
+                    "default",
+                    Clock.systemUTC());
+            var releases = new Releases(
+                    server.store(),
+                    server.targets(),
+                    (_, _, _) -> backend,
+                    new Mastership(server.store(), "server-1"),
+                    _ -> {});
+            var context = new Reconciler.Context(
+                    BackendId.of(SHOP),
+                    settings,
+                    Objects.requireNonNull(settings.backends().get("default")),
+                    held,
+                    new LateSets(Clock.systemUTC(), Duration.ZERO),
+                    server.targets(),
+                    new Results(server.store(), new Outcomes(server.store(), _ -> Set.of())),
+                    report,
+                    new Accounting(report),
+                    releases,
+                    new RevisionMarks(server.store(), server.targets()),
+                    server.store()::transaction,
+                    Clock.systemUTC(),
+                    ApplyObserver.NONE,
+                    _ -> Claims.NONE,
+                    new PriorValues(server.store(), BackendId.of(SHOP)));
+            backlog.signal();
+
+            new Reconciler(context, backend, backlog, 1, () -> {}, () -> {}).run();
+
+            assertThat(backlog.isClosed()).isTrue();
+            assertThat(sent).isEmpty();
+        }
+    }
+}
