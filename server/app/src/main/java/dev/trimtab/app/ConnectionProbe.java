@@ -3,13 +3,13 @@ package dev.trimtab.app;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.data.TriedSettings;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.BackendId;
@@ -22,6 +22,7 @@ import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.gnmi.GnmiProbe;
 import dev.trimtab.southbound.netconf.NetconfProbe;
@@ -39,16 +40,16 @@ import org.jspecify.annotations.Nullable;
  * Tells an administrator whether a system answers, and accepts a login: {@code POST /api/v1/targets/{target}/connection-test}. It only reads,
  * and only where the real connection may. See ADR 106.
  */
-record ConnectionProbe(Platform platform, ServerCredentials credentials) {
+record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials) {
 
     private static final int URL_MAX = 2048;
 
     void post(Context ctx, Principal principal) {
-        TriedSettings.requireAdministrator(platform, principal, "test connections");
+        TriedSettings.requireAdministrator(kernel.authorizer(), principal, "test connections");
         Query query = Query.of(ctx, Set.of("change-set", "protocol", "url", "credentials", "backend"));
         TargetId target = ModelRequest.target(ctx.pathParam("target"));
-        var tried = TriedSettings.of(platform, ctx, query, principal);
-        TargetView system = tried.needsOthers() ? platform.targets().require(TargetId.SYSTEM) : tried.system();
+        var tried = TriedSettings.of(kernel.transactions(), changeSets, ctx, query, principal);
+        TargetView system = tried.needsOthers() ? kernel.targets().require(TargetId.SYSTEM) : tried.system();
         ConnectionOutcome outcome;
         try {
             outcome = test(query, target, system, tried.system());

@@ -4,11 +4,12 @@ import dev.trimtab.access.credentials.CredentialReport;
 import dev.trimtab.access.credentials.CredentialValidation;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
+import dev.trimtab.reviews.changeset.ChangeSets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,28 +19,28 @@ import java.util.List;
  *
  * @param folders has the folders of credentials
  */
-record CredentialsFeature(Platform platform, Path folders) implements Feature {
+record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders) implements Feature {
     /** Nothing announces a new folder. */
     private static final Duration POLL = Duration.ofSeconds(1);
 
     @Override
     public List<AdmissionCheck> checks() {
-        return List.of(new CredentialValidation(folders, platform.authorizer()));
+        return List.of(new CredentialValidation(folders, kernel.authorizer()));
     }
 
     @Override
     public void routes(RestApi api) {
-        var probe = new ConnectionProbe(platform, new ServerCredentials(folders, platform.targets()));
+        var probe = new ConnectionProbe(kernel, changeSets, new ServerCredentials(folders, kernel.targets()));
         api.routes()
                 .post("/api/v1/targets/{target}/connection-test", api.session().administers(probe::post));
-        var devices = new NetconfResource(platform, probe.credentials());
+        var devices = new NetconfResource(kernel, changeSets, probe.credentials());
         api.routes().post("/api/v1/netconf/host-key", api.session().administers(devices::hostKey));
         api.routes().post("/api/v1/netconf/model", api.session().administers(devices::model));
     }
 
     @Override
     public List<Controller> controllers() {
-        var report = new CredentialReport(folders, platform.targets(), platform.clock());
+        var report = new CredentialReport(folders, kernel.targets(), kernel.clock());
         return List.of(Periodic.onLeader("credentials", POLL, report::update).startingNow());
     }
 }

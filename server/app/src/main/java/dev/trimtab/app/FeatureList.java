@@ -4,6 +4,7 @@ import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.feature.alarms.AlarmsFeature;
+import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.approvals.ApprovalsFeature;
 import dev.trimtab.feature.ci.CiFeature;
 import dev.trimtab.feature.gitops.GitOpsFeature;
@@ -27,16 +28,51 @@ public final class FeatureList {
     public static List<Function<Platform, Feature>> of(
             Path data, Path credentials, UnrestoredTargets unrestored, Function<TargetId, Access> access) {
         return List.of(
-                platform -> new CredentialsFeature(platform, credentials),
-                ServicesFeature::new,
-                platform -> new GitOpsFeature(platform, unrestored, data.resolve("git")),
-                ApprovalsFeature::new,
-                LoopsFeature::new,
-                TelemetryFeature::new,
-                RolloutsFeature::new,
-                platform -> new CiFeature(platform, access),
-                RocFeature::new,
-                SimsFeature::new,
-                platform -> new AlarmsFeature(platform, data, access));
+                p -> new CredentialsFeature(p.kernel(), p.changeSets(), credentials),
+                p -> new ServicesFeature(p.kernel(), p.ownership()),
+                p -> new GitOpsFeature(
+                        p.kernel(),
+                        p.ownership(),
+                        p.changeRequests(),
+                        p.past(),
+                        p.logins(),
+                        p.supervisor(),
+                        p.identities().people(),
+                        p.features()::unfinishedWork,
+                        unrestored,
+                        data.resolve("git")),
+                p -> new ApprovalsFeature(p.kernel(), p.changeRequests()),
+                p -> new LoopsFeature(p.kernel(), p.changeSets(), p.changeRequests(), p.history()),
+                p -> new TelemetryFeature(
+                        p.kernel(),
+                        p.logins(),
+                        p.instruments(),
+                        p.history(),
+                        p.changeSets(),
+                        p.memory(),
+                        p.past(),
+                        p.supervisor(),
+                        p.workflows()),
+                p -> new RolloutsFeature(p.kernel(), p.workflows(), p.ownership()),
+                p -> new CiFeature(p.workflows(), access),
+                p -> new RocFeature(p.kernel(), p.picks(), p.history(), p.backends(), p.backendService()),
+                p -> new SimsFeature(
+                        p.kernel(),
+                        p.changeSets(),
+                        p.changeRequests(),
+                        p.ownership(),
+                        p.workflows().secretHolder(),
+                        p.backendService()),
+                p -> new AlarmsFeature(
+                        p.kernel(),
+                        p.logins(),
+                        p.changeRequests(),
+                        p.workflows(),
+                        p.backends(),
+                        p.supervisor(),
+                        p.cluster(),
+                        p.features()::alarms,
+                        () -> ServerAlarms.Disk.of(data.toFile()),
+                        access));
     }
 }

@@ -2,12 +2,12 @@ package dev.trimtab.app;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.credentials.ServerCredentials;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.data.TriedSettings;
 import dev.trimtab.api.rest.http.Body;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.BackendId;
@@ -17,6 +17,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.netconf.NetconfProbe;
 import dev.trimtab.southbound.netconf.session.HostKey;
 import io.javalin.http.Context;
@@ -38,7 +39,8 @@ final class NetconfResource {
     private static final int PORT = 830;
     private static final int AT_ONCE = 4;
 
-    private final Platform platform;
+    private final Kernel kernel;
+    private final ChangeSets changeSets;
     private final ServerCredentials credentials;
     private final Semaphore turns = new Semaphore(AT_ONCE);
 
@@ -47,8 +49,9 @@ final class NetconfResource {
         ObjectNode ask(NetconfProbe device) throws IOException;
     }
 
-    NetconfResource(Platform platform, ServerCredentials credentials) {
-        this.platform = platform;
+    NetconfResource(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials) {
+        this.kernel = kernel;
+        this.changeSets = changeSets;
         this.credentials = credentials;
     }
 
@@ -73,7 +76,7 @@ final class NetconfResource {
     }
 
     private Body body(Context ctx, Principal principal, Set<String> members) {
-        TriedSettings.requireAdministrator(platform, principal, "ask devices");
+        TriedSettings.requireAdministrator(kernel.authorizer(), principal, "ask devices");
         Query.of(ctx, Set.of());
         return Body.of(ctx, members);
     }
@@ -96,8 +99,8 @@ final class NetconfResource {
     private ConnectionSettings allowed(Principal principal, Body body, @Nullable String login) {
         List<String> address = List.of(body.requiredText("address"));
         int port = body.number("port").orElse(PORT);
-        return platform.targets().all().stream()
-                .flatMap(view -> platform.targets().settings(view.snapshot().target()).stream())
+        return kernel.targets().all().stream()
+                .flatMap(view -> kernel.targets().settings(view.snapshot().target()).stream())
                 .flatMap(target -> target.backends().values().stream())
                 .filter(one -> one.netconf() != null
                         && one.addresses().equals(address)
@@ -118,10 +121,10 @@ final class NetconfResource {
     /** Tries to add a target with this connection, and with any model. */
     private ConnectionSettings tried(Principal principal, ObjectNode connection) {
         var target = new TargetId("device-" + UUID.randomUUID());
-        ModelId model = platform.models().all().stream()
-                .filter(one -> !one.equals(platform.models().system()))
+        ModelId model = kernel.models().all().stream()
+                .filter(one -> !one.equals(kernel.models().system()))
                 .map(one -> one.model().id())
-                .filter(platform.models()::isBuiltIn)
+                .filter(kernel.models()::isBuiltIn)
                 .min(Comparator.comparing(ModelId::toString))
                 .orElseThrow();
         ObjectNode entry = Json.object()
@@ -129,7 +132,8 @@ final class NetconfResource {
                 .put("version", model.version())
                 .set("connection", connection);
         var tried = TriedSettings.of(
-                platform,
+                kernel.transactions(),
+                changeSets,
                 principal,
                 List.of(new Operation.Create(
                         TargetId.SYSTEM, TargetCatalog.entry(target), new Value.Json(Json.bytes(entry), false))));

@@ -95,10 +95,11 @@ final class Services implements AutoCloseable {
                             store::confirmLeadership)));
             Southbound southbound = southbound(host, node);
             standby.plugins().start(report);
-            this.platform = new Platform(infrastructure(southbound, node));
+
             this.features = parts.keep(new Features(
-                    platform,
+                    infrastructure(southbound, node),
                     FeatureList.of(config.data(), config.credentials(), southbound.unrestored(), host::access)));
+            this.platform = features.platform();
             startControllers(southbound, node.say());
         } catch (IOException | RuntimeException e) {
             parts.close();

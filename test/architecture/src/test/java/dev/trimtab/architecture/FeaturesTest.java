@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Principal;
 import java.io.IOException;
@@ -71,6 +72,16 @@ class FeaturesTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.trimtab.plugin..");
+
+    /** Everything else names the services that it uses in its constructor. */
+    @ArchTest
+    static final ArchRule ONLY_THE_WIRING_SEES_ALL_SERVICES = noClasses()
+            .that()
+            .haveNameNotMatching(
+                    ".*\\.(Platform|Features|FeatureList|Services|Server|Roles|ClusterNode|CoreRoutes|GnmiServices|(Rest|Gnmi)(Api|Server|Front))(\\$.*)?")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(Platform.class);
 
     /** Whoever is exempt from a check is so by the table in {@code Check}, not by how they signed in. */
     @ArchTest

@@ -12,6 +12,7 @@ import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
@@ -195,9 +196,8 @@ final class ServiceBench {
                     store, served, Plugins.NONE, targets, authorizer, Clock.systemUTC(), TransactionSettings.DEFAULT);
             transactions.start();
             if (renders) {
-                transactions
-                        .claims()
-                        .renderWith(new ServiceRenderer(new CatalogReader(system.model()), served, authorizer, store));
+                transactions.extend(CommitPorts.of(
+                        new ServiceRenderer(new CatalogReader(system.model()), served, authorizer, store)));
             }
         }
 

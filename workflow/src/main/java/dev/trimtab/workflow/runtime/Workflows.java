@@ -3,6 +3,7 @@ package dev.trimtab.workflow.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.hash.Hashing;
+import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -62,7 +63,7 @@ public final class Workflows implements AutoCloseable {
     private final WorkflowServices parts;
     private final Authorizer authorizer;
     private final Rights rights;
-    private volatile Predicate<Principal> isLoop = _ -> false;
+
     private final Definitions definitions;
     private final Instances instances;
     private final Runner runner;
@@ -262,17 +263,11 @@ public final class Workflows implements AutoCloseable {
         return workflow;
     }
 
-    /** Says who is a control loop. Those start and steer no workflow. */
-    public void refuseLoops(Predicate<Principal> loops) {
-        isLoop = loops;
-    }
-
     private void requireSteering(Principal principal, Workflow workflow) {
         String refused = principal.subject() + " may not start or steer instances of workflow " + workflow.name();
-        if (isLoop.test(principal)) {
-            throw new Failure.Denied(refused + ": a workflow would act outside the guard rails of the loop")
-                    .asException();
-        }
+        parts.transactions()
+                .admission()
+                .require(new Control(Control.Kind.STEER, principal, workflow.name(), Duration.ZERO));
         if (!may(principal, Action.WRITE, workflow)) {
             throw new Failure.Denied(refused).asException();
         }

@@ -1,5 +1,6 @@
 package dev.trimtab.access.ownership;
 
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -7,7 +8,6 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -16,40 +16,34 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /** The one place that knows who owns a value: people, Git, the environment, services or loops. Thread-safe. */
 public final class Ownership {
     /** Whoever may change these settings decides who owns what, and so may override it. */
     private static final Path SETTINGS = Path.parse("/system/git/repository");
 
-    private final List<OwnerSource> sources = new CopyOnWriteArrayList<>();
+    private final Supplier<List<OwnerSource>> sources;
     private final Overrides overrides;
     private final ClaimIndex claims;
     private final ReadService reads;
     private final Authorizer authorizer;
 
-    public Ownership(
-            RecordStore store, ClaimIndex claims, ReadService reads, Authorizer authorizer, InstantSource clock) {
-        this.overrides = new Overrides(store, clock);
-        this.claims = claims;
-        this.reads = reads;
-        this.authorizer = authorizer;
-    }
-
-    /** Called before the first request. */
-    public void add(OwnerSource source) {
-        sources.add(source);
+    public Ownership(Kernel kernel, Supplier<List<OwnerSource>> sources) {
+        this.overrides = new Overrides(kernel.store(), kernel.clock());
+        this.claims = kernel.transactions().claims();
+        this.reads = kernel.reads();
+        this.authorizer = kernel.authorizer();
+        this.sources = sources;
     }
 
     /** The check that keeps writers off the values of other owners. */
     public AdmissionCheck check() {
-        return new OwnershipCheck(new ClaimProtection(claims, authorizer), sources, overrides);
+        return new OwnershipCheck(new ClaimProtection(claims, authorizer), sources.get(), overrides);
     }
 
     public Overrides overrides() {
@@ -63,19 +57,19 @@ public final class Ownership {
 
     /** The leaves of a target that get a value from the server if they have none. */
     public List<Place> allocated(TargetId target) {
-        return sources.stream()
+        return sources.get().stream()
                 .flatMap(source -> source.allocated(target).stream())
                 .toList();
     }
 
     /** As {@link OwnerSource#requireNoSecrets}, for all owners. */
     public void requireNoSecrets(Principal principal, TargetSnapshot target, Set<Path> places) {
-        sources.forEach(source -> source.requireNoSecrets(principal, target, places));
+        sources.get().forEach(source -> source.requireNoSecrets(principal, target, places));
     }
 
     public SecretFlows secretFlows(TargetId target) {
         var all = new SecretFlows();
-        sources.forEach(source -> all.addAll(source.secretFlows(target)));
+        sources.get().forEach(source -> all.addAll(source.secretFlows(target)));
         return all;
     }
 
@@ -105,7 +99,7 @@ public final class Ownership {
 
     private List<Owner> byRules(TargetId target, Path node) {
         List<Owner> owners = new ArrayList<>();
-        sources.forEach(source -> owners.addAll(source.owners(target, node)));
+        sources.get().forEach(source -> owners.addAll(source.owners(target, node)));
         if (owners.stream().noneMatch(Owner::isAuthority)) {
             owners.add(Owner.TRIMTAB);
         }
@@ -118,7 +112,7 @@ public final class Ownership {
         VisibleTarget visible = reads.read(reader, Action.READ, target);
         var services = new ServiceShares(
                 visible, claims(visible.view().snapshot()), instance -> instance.isVisibleTo(reader, authorizer));
-        return new OwnersView(reader, visible, services, sources, overrides);
+        return new OwnersView(reader, visible, services, sources.get(), overrides);
     }
 
     /** Lets people write what Git and services own at a path, for a time. */

@@ -1,23 +1,51 @@
 package dev.trimtab.api.feature;
 
+import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.port.action.Actions;
 import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.transaction.CommitObserver;
 import dev.trimtab.instruments.metrics.Samples;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.runtime.Library;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * What a module adds to the server. It is made from the {@link Platform} when a node begins to lead, and closed when that ends. It may know
- * a model. It knows no other feature; what two of them share is a port of the core.
+ * The ports through which a module adds to the server. A feature is made when a node begins to lead, and closed when that ends. Its
+ * constructor names the services that it uses. It may know a model, and knows no other feature.
  */
 public interface Feature extends RestExtension, AutoCloseable {
     /** Its rules on who may change what. They are in force before the first request. */
     default List<AdmissionCheck> checks() {
         return List.of();
+    }
+
+    /** Adds values to a candidate before it is validated. At most one feature has one. */
+    default Optional<Renderer> renderer() {
+        return Optional.empty();
+    }
+
+    default List<CommitObserver> commitObservers() {
+        return List.of();
+    }
+
+    /** Its owners of values. */
+    default List<OwnerSource> owners() {
+        return List.of();
+    }
+
+    /** Updates the state that it derives from a target's configuration. */
+    default void beforeRead(TargetId target) {}
+
+    /** Work that a restored server resumes. At most one feature has any. */
+    default Optional<UnfinishedWork> unfinishedWork() {
+        return Optional.empty();
     }
 
     /** Its background work, which the supervisor runs. */
@@ -31,7 +59,7 @@ public interface Feature extends RestExtension, AutoCloseable {
     /** Adds its functions of workflows, and workflows that run without being configured. */
     default void workflows(Library library) {}
 
-    /** What says which of its faults need somebody. */
+    /** Its alarm sources. */
     default List<AlarmSource> alarms() {
         return List.of();
     }

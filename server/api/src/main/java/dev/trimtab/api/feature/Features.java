@@ -1,22 +1,37 @@
 package dev.trimtab.api.feature;
 
+import com.google.common.collect.MoreCollectors;
+import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.api.platform.FeaturePorts;
+import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.CloseStack;
+import dev.trimtab.core.transaction.CommitPorts;
+import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** The features of one leader. */
-public final class Features implements AutoCloseable {
+/** The features of one leader, connected to its services. */
+public final class Features implements FeaturePorts, AutoCloseable {
     private final CloseStack parts = new CloseStack();
-    private final List<Feature> all = new ArrayList<>();
+    private final List<Feature> all = new CopyOnWriteArrayList<>();
+    private final List<OwnerSource> owners = new CopyOnWriteArrayList<>();
     private final Platform platform;
 
     /** Their checks, functions and metrics are in force on return. */
-    public Features(Platform platform, List<Function<Platform, Feature>> makers) {
-        this.platform = platform;
+    public Features(Infrastructure base, List<Function<Platform, Feature>> makers) {
+        this.platform = new Platform(base, this);
         try {
             makers.forEach(maker -> add(parts.keep(maker.apply(platform))));
+            var checks = new ArrayList<>(List.of(platform.ownership().check()));
+            checks.addAll(gather(Feature::checks));
+            platform.transactions()
+                    .extend(new CommitPorts(checks, atMostOne(Feature::renderer), gather(Feature::commitObservers)));
             all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::metrics)::run));
         } catch (RuntimeException e) {
             parts.close();
@@ -26,18 +41,47 @@ public final class Features implements AutoCloseable {
 
     private void add(Feature feature) {
         all.add(feature);
-        feature.checks().forEach(platform.transactions().admission()::add);
+        owners.addAll(feature.owners());
         feature.workflows(platform.library());
-        platform.alarmSources().addAll(feature.alarms());
-
         feature.actions(platform.actions().actions());
+    }
+
+    private <T> List<T> gather(Function<Feature, List<T>> port) {
+        return all.stream().flatMap(feature -> port.apply(feature).stream()).toList();
+    }
+
+    private <T> Optional<T> atMostOne(Function<Feature, Optional<T>> port) {
+        return all.stream().flatMap(feature -> port.apply(feature).stream()).collect(MoreCollectors.toOptional());
+    }
+
+    @Override
+    public List<OwnerSource> owners() {
+        return owners;
+    }
+
+    @Override
+    public List<AlarmSource> alarms() {
+        return gather(Feature::alarms);
+    }
+
+    @Override
+    public UnfinishedWork unfinishedWork() {
+        return atMostOne(Feature::unfinishedWork).orElse(UnfinishedWork.NONE);
+    }
+
+    @Override
+    public void beforeRead(TargetId target) {
+        all.forEach(feature -> feature.beforeRead(target));
+    }
+
+    public Platform platform() {
+        return platform;
     }
 
     /** Starts their controllers, which run until the result is closed. */
     public AutoCloseable start() {
         var running = new CloseStack();
-        all.stream()
-                .flatMap(feature -> feature.controllers().stream())
+        gather(Feature::controllers)
                 .forEach(controller -> running.keep(platform.supervisor().start(controller)));
         return running;
     }

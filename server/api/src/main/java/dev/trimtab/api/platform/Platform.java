@@ -7,14 +7,13 @@ import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.port.action.ActionService;
 import dev.trimtab.core.port.action.PluginActions;
-import dev.trimtab.core.port.alarm.AlarmSource;
-import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Models;
@@ -32,13 +31,11 @@ import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.WorkflowServices;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
-/** The services of a leader, without its features. Thread-safe. */
+/** Makes the services of a leader. Only the wiring of edges and features may use it. Thread-safe. */
 public final class Platform {
     private final Infrastructure base;
     private final ReadService reads;
@@ -50,21 +47,25 @@ public final class Platform {
     private final ChangeRequests changeRequests;
 
     private final Workflows workflows;
-    private final List<AlarmSource> alarmSources = new CopyOnWriteArrayList<>();
+    private final Kernel kernel;
+    private final FeaturePorts features;
 
     private final ActionService actions;
     private final Ownership ownership;
-    private volatile UnfinishedWork unfinishedWork = UnfinishedWork.NONE;
 
     /** Starts nothing. */
-    public Platform(Infrastructure base) {
+    public Platform(Infrastructure base, FeaturePorts features) {
+        this.features = features;
         this.base = base;
         ConfigStore store = base.store();
         Targets targets = base.targets();
-        reads = new ReadService(targets, base.authorizer(), base.audit());
-        reads.refreshWith(base.backends()::refresh);
-        ownership = new Ownership(store, base.transactions().claims(), reads, base.authorizer(), base.clock());
-        base.transactions().admission().add(ownership.check());
+        reads = new ReadService(
+                targets,
+                base.authorizer(),
+                base.audit(),
+                new ReadService.OnDemandState(features::beforeRead, base.backends()::refresh));
+        kernel = new Kernel(store, base.models(), targets, base.authorizer(), base.transactions(), reads, base.clock());
+        ownership = new Ownership(kernel, features::owners);
         actions = new ActionService(
                 reads, base.authorizer(), base.transactions().admission(), base.audit(), ActionService.TIMEOUT);
         actions.actions().add(new PluginActions(base.plugins(), reads));
@@ -74,9 +75,7 @@ public final class Platform {
         picks = new PickService(base.plugins());
         changeSets = new ChangeSets(store, base.transactions(), reads, base.clock());
         events = new Events(store, history, reads, targets, base.models(), changeSets, base.eventStreamsMax());
-        var services = new ChangeRequests.Services(
-                store, targets, base.models(), base.authorizer(), base.transactions(), changeSets, base.clock());
-        changeRequests = new ChangeRequests(services);
+        changeRequests = new ChangeRequests(kernel, changeSets);
 
         workflows = new Workflows(
                 new WorkflowServices(
@@ -93,9 +92,12 @@ public final class Platform {
                 base.authorizer());
     }
 
-    /** For the one feature that has such work. */
-    public void provide(UnfinishedWork port) {
-        unfinishedWork = port;
+    public Kernel kernel() {
+        return kernel;
+    }
+
+    public FeaturePorts features() {
+        return features;
     }
 
     public BackendService backendService() {
@@ -140,15 +142,6 @@ public final class Platform {
 
     public Ownership ownership() {
         return ownership;
-    }
-
-    /** Those of all features, once all are made. */
-    public List<AlarmSource> alarmSources() {
-        return alarmSources;
-    }
-
-    public UnfinishedWork unfinishedWork() {
-        return unfinishedWork;
     }
 
     public ConfigStore store() {

@@ -3,6 +3,7 @@ package dev.trimtab.api.gnmi;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.memory.RequestMemory;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -106,7 +107,7 @@ final class GnmiFixture implements AutoCloseable {
         var services = new GnmiServices(
                 models,
                 reads,
-                new Ownership(store, transactions.claims(), reads, authorizer, clock),
+                new Ownership(new Kernel(store, models, targets, authorizer, transactions, reads, clock), List::of),
                 new PastService(store, models, reads),
                 transactions,
                 southbound,

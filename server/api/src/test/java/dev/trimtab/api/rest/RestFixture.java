@@ -164,28 +164,34 @@ public final class RestFixture implements AutoCloseable {
 
         identities = Identities.of(
                 store, authorizer, Tokens.open(store, Tokens.Settings.DEFAULT, clock), List.of(), audit, clock);
-        platform = new Platform(new Infrastructure(
-                store,
-                targets,
-                models,
-                Plugins.NONE,
-                authorizer,
-                audit,
-                transactions,
-                new AnsweringBackends(),
-                Set.of("probe-adapter"),
-                new Backups(authorizer, targets, TestKey.KEY, List.of(() -> out -> out.add("file", new byte[1000]))),
-                identities,
-                Optional.empty(),
-                CredentialSource.NONE,
-                library,
-                memory,
-                supervisor,
-                () -> ClusterStatus.SINGLE_NODE,
-                new Instruments(TelemetrySettings.DEFAULT),
-                EVENT_READERS_MAX,
-                clock));
-        Features features = parts.keep(new Features(platform, makers));
+        Features features = parts.keep(new Features(
+                new Infrastructure(
+                        store,
+                        targets,
+                        models,
+                        Plugins.NONE,
+                        authorizer,
+                        audit,
+                        transactions,
+                        new AnsweringBackends(),
+                        Set.of("probe-adapter"),
+                        new Backups(
+                                authorizer,
+                                targets,
+                                TestKey.KEY,
+                                List.of(() -> out -> out.add("file", new byte[1000]))),
+                        identities,
+                        Optional.empty(),
+                        CredentialSource.NONE,
+                        library,
+                        memory,
+                        supervisor,
+                        () -> ClusterStatus.SINGLE_NODE,
+                        new Instruments(TelemetrySettings.DEFAULT),
+                        EVENT_READERS_MAX,
+                        clock),
+                makers));
+        platform = features.platform();
         parts.keep(platform.workflows()).start();
         parts.keep(features.start());
         var settings = new RestSettings(

@@ -94,29 +94,36 @@ public final class Leader implements AutoCloseable {
                 TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT)));
         transactions.start();
         southbound.serve(transactions);
-        platform = new Platform(new Infrastructure(
-                store,
-                targets,
-                models,
-                Plugins.NONE,
-                authorizer,
-                audit,
-                transactions,
-                southbound,
-                Set.of(),
-                new Backups(authorizer, targets, TestKey.KEY, List.of()),
-                Identities.of(
-                        store, authorizer, Tokens.open(store, Tokens.Settings.DEFAULT, clock), List.of(), audit, clock),
-                Optional.empty(),
-                CredentialSource.NONE,
-                library,
-                new RequestMemory(160 << 20, _ -> true),
-                supervisor,
-                () -> ClusterStatus.SINGLE_NODE,
-                new Instruments(TelemetrySettings.DEFAULT),
-                1,
-                clock));
-        features = parts.keep(new Features(platform, makers.of(folder, southbound.unrestored())));
+        features = parts.keep(new Features(
+                new Infrastructure(
+                        store,
+                        targets,
+                        models,
+                        Plugins.NONE,
+                        authorizer,
+                        audit,
+                        transactions,
+                        southbound,
+                        Set.of(),
+                        new Backups(authorizer, targets, TestKey.KEY, List.of()),
+                        Identities.of(
+                                store,
+                                authorizer,
+                                Tokens.open(store, Tokens.Settings.DEFAULT, clock),
+                                List.of(),
+                                audit,
+                                clock),
+                        Optional.empty(),
+                        CredentialSource.NONE,
+                        library,
+                        new RequestMemory(160 << 20, _ -> true),
+                        supervisor,
+                        () -> ClusterStatus.SINGLE_NODE,
+                        new Instruments(TelemetrySettings.DEFAULT),
+                        1,
+                        clock),
+                makers.of(folder, southbound.unrestored())));
+        platform = features.platform();
         parts.keep(southbound).start(supervisor);
         parts.keep(platform.workflows()).start(supervisor, CrashGuard.NONE);
         periodic.add(transactions.confirmedCommits().timer());

@@ -46,7 +46,7 @@ class ServiceValuesTest {
 
     @BeforeEach
     void start(@TempDir java.nio.file.Path folder) {
-        rest = new RestFixture(folder, List.of(ServicesFeature::new));
+        rest = new RestFixture(folder, List.of(p -> new ServicesFeature(p.kernel(), p.ownership())));
         ok(rest.put(
                 SYSTEM + "/models/model/orders/1.0.0",
                 "{'source':[{'file-name':'orders.yang','implemented':true,'text':" + TextNode.valueOf(YANG) + "}]}"));

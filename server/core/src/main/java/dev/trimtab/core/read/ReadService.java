@@ -33,17 +33,26 @@ public final class ReadService {
     private static final Path HINTS = Path.parse("/system/hints");
 
     private final Targets targets;
-    private volatile Consumer<TargetId> derivedState = _ -> {};
+
     private final Authorizer authorizer;
     private final Audit audit;
-    private volatile BiPredicate<TargetId, List<Path>> backends = (_, _) -> false;
+    private final OnDemandState state;
+
+    /**
+     * State that is updated when somebody reads it.
+     *
+     * @param derive updates the state that follows from a target's configuration, so that a writer reads its own change
+     * @param fetch asks a target's backends for the state at some paths; returns whether there is any new
+     */
+    public record OnDemandState(Consumer<TargetId> derive, BiPredicate<TargetId, List<Path>> fetch) {}
 
     public ReadService(Targets targets, Authorizer authorizer) {
-        this(targets, authorizer, Audit.NONE);
+        this(targets, authorizer, Audit.NONE, new OnDemandState(_ -> {}, (_, _) -> false));
     }
 
     /** @param audit is told who asked for a target of which they may see nothing */
-    public ReadService(Targets targets, Authorizer authorizer, Audit audit) {
+    public ReadService(Targets targets, Authorizer authorizer, Audit audit, OnDemandState state) {
+        this.state = state;
         this.audit = audit;
         this.targets = targets;
         this.authorizer = authorizer;
@@ -56,18 +65,13 @@ public final class ReadService {
      * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound}, also when all of it is hidden
      */
     public VisibleTarget read(Principal principal, Action action, TargetId target) {
-        derivedState.accept(target);
+        state.derive().accept(target);
         return find(principal, action, target).orElseThrow(() -> {
             if (!authorizer.decide(principal, action, target).allowsAnything()) {
                 audit.record(new AuditEvent(principal, AuditEvent.Action.READ, "read " + target, Outcome.DENIED));
             }
             return Targets.notFound(target);
         });
-    }
-
-    /** Says who asks backends for their state. */
-    public void refreshWith(BiPredicate<TargetId, List<Path>> asker) {
-        backends = asker;
     }
 
     /**
@@ -77,7 +81,7 @@ public final class ReadService {
      */
     public boolean refresh(VisibleTarget visible, List<Path> paths, Content content) {
         return content != Content.CONFIG
-                && backends.test(visible.view().snapshot().target(), paths);
+                && state.fetch().test(visible.view().snapshot().target(), paths);
     }
 
     /** The targets of which {@code principal} may see anything, in the order of their names. */
@@ -213,10 +217,5 @@ public final class ReadService {
     /** What changes from here on; a follower filters it by what its principal may see. */
     public ChangeFeed feed() {
         return targets.feed();
-    }
-
-    /** Sets who updates the state that follows from a target's configuration before a {@link #read}, so that a writer reads no older one. */
-    public void deriveStateWith(Consumer<TargetId> updater) {
-        derivedState = updater;
     }
 }

@@ -96,7 +96,7 @@ public final class TransactionService implements AutoCloseable {
     private final ConfirmedCommits confirmedCommits;
     private final ClientArbitration arbitration;
     private final DestructiveEffects effects;
-    private volatile CommitObserver observer = (_, _, _) -> {};
+    private volatile List<CommitObserver> observers = List.of();
 
     public TransactionService(
             ConfigStore store,
@@ -204,9 +204,11 @@ public final class TransactionService implements AutoCloseable {
         return term;
     }
 
-    /** Says who hears of the stages of each command. */
-    public void observe(CommitObserver by) {
-        observer = by;
+    /** Called once, before the first command of a client. */
+    public void extend(CommitPorts ports) {
+        ports.checks().forEach(admission()::add);
+        ports.renderer().ifPresent(claims()::renderWith);
+        observers = ports.observers();
     }
 
     /** Says who knows the destructive effects of changes. */
@@ -257,15 +259,19 @@ public final class TransactionService implements AutoCloseable {
         try {
             CommitResult result = carryOut(command, rights.check(command), key, abandoned, stopwatch);
             result.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
-            observer.answered(stopwatch.stages(), result.index() > shown ? result.index() : 0, null);
+            answered(stopwatch, result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);
             return withVisibleEffects(command, result);
         } catch (FailureException refusal) {
-            observer.answered(stopwatch.stages(), 0, refusal.failure());
+            answered(stopwatch, 0, refusal.failure());
             audit.failed(command, action, refusal.failure(), rights.isHidden(command));
             throw failures.of(command, refusal);
         }
+    }
+
+    private void answered(Stopwatch stopwatch, long transaction, @Nullable Failure failure) {
+        observers.forEach(observer -> observer.answered(stopwatch.stages(), transaction, failure));
     }
 
     private CommitResult withVisibleEffects(Command command, CommitResult result) {

@@ -1,15 +1,11 @@
 package dev.trimtab.reviews.changerequest;
 
-import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.feed.Targets;
-import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.VisibleChanges;
-import dev.trimtab.core.target.Models;
-import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -20,7 +16,6 @@ import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
 import dev.trimtab.reviews.changerequest.RequestStore.Stored;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +30,8 @@ public final class ChangeRequests {
     private static final int DECISIONS_MAX = 20;
     private static final int ATTEMPTS = 20;
 
-    private final Services services;
+    private final Kernel kernel;
+    private final ChangeSets changeSets;
     private final RequestStore requests;
     private final RequestAccess access;
     private final Filing filing;
@@ -48,24 +44,16 @@ public final class ChangeRequests {
         Optional<Predicate<Principal>> of(String author);
     }
 
-    public record Services(
-            RecordStore store,
-            Targets targets,
-            Models models,
-            Authorizer authorizer,
-            TransactionService transactions,
-            ChangeSets changeSets,
-            InstantSource clock) {}
-
     /** A request as one principal sees it. */
     public record View(ChangeRequest request, Status status, boolean mayDecide, boolean mayWithdraw) {}
 
-    public ChangeRequests(Services services) {
-        this.services = services;
-        this.requests = new RequestStore(services, author -> reviewers.of(author));
-        this.access = new RequestAccess(services.authorizer(), requests, author -> reviewers.of(author));
-        this.filing = new Filing(services, requests);
-        services.changeSets()
+    public ChangeRequests(Kernel kernel, ChangeSets changeSets) {
+        this.kernel = kernel;
+        this.changeSets = changeSets;
+        this.requests = new RequestStore(kernel, changeSets, author -> reviewers.of(author));
+        this.access = new RequestAccess(kernel.authorizer(), requests, author -> reviewers.of(author));
+        this.filing = new Filing(kernel, changeSets, requests);
+        changeSets
                 .submitted()
                 .share((principal, set) -> access.view(principal, requests.stored(set))
                         .filter(View::mayDecide)
@@ -122,7 +110,7 @@ public final class ChangeRequests {
 
     /** Those of one author that wait for a reviewer's commit, and that a principal sees; the oldest first. */
     public List<View> submittedBy(String author, Principal principal) {
-        return services.changeSets().submitted().of(author).stream()
+        return changeSets.submitted().of(author).stream()
                 .flatMap(set -> access.view(principal, requests.stored(set)).stream())
                 .toList();
     }
@@ -140,13 +128,10 @@ public final class ChangeRequests {
         if (request.hasGuesses() && request.madeBy(principal)) {
             Draft draft = request.draft();
             return draft != null && view.status().isOpen()
-                    ? services.changeSets()
-                            .review(principal, draft.id())
-                            .preview()
-                            .changes()
+                    ? changeSets.review(principal, draft.id()).preview().changes()
                     : Map.of();
         }
-        var visible = new VisibleChanges(services.models(), services.authorizer());
+        var visible = new VisibleChanges(kernel.models(), kernel.authorizer());
         Map<TargetId, TargetChange> seen = new TreeMap<>();
         visible.withoutHiddenOutput(requests.changes(request), principal)
                 .forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
@@ -156,7 +141,7 @@ public final class ChangeRequests {
     /** What a request that is still open would destroy now. */
     public List<DestructiveEffect> effects(Principal principal, View view) {
         return view.status().isOpen() && !view.request().callsAction()
-                ? services.transactions().effects(principal, requests.changes(view.request()))
+                ? kernel.transactions().effects(principal, requests.changes(view.request()))
                 : List.of();
     }
 
@@ -170,7 +155,7 @@ public final class ChangeRequests {
                     .with(new Decision(
                             principal.subject(),
                             approves,
-                            services.clock().instant(),
+                            kernel.clock().instant(),
                             comment,
                             access.groups(principal, stored)));
             if (next.reviewerCommits()) {

@@ -2,6 +2,7 @@ package dev.trimtab.reviews.changerequest;
 
 import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.Call;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
@@ -17,7 +18,6 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Decision;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Draft;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
-import dev.trimtab.reviews.changerequest.ChangeRequests.Services;
 import dev.trimtab.reviews.changerequest.ChangeRequests.View;
 import dev.trimtab.reviews.changerequest.RequestStore.Stored;
 import dev.trimtab.reviews.changeset.ChangeSet;
@@ -39,11 +39,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes change requests, and lets an approved change pass. Thread-safe. */
 public final class Filing {
-    private final Services services;
+    private final Kernel kernel;
+    private final ChangeSets changeSets;
     private final RequestStore requests;
 
-    Filing(Services services, RequestStore requests) {
-        this.services = services;
+    Filing(Kernel kernel, ChangeSets changeSets, RequestStore requests) {
+        this.kernel = kernel;
+        this.changeSets = changeSets;
         this.requests = requests;
     }
 
@@ -75,7 +77,7 @@ public final class Filing {
         var needed = new Referral(this, Difference.of(call), rules, Map.of(call.target(), rules.keySet()), List.of());
         for (Stored approval : approvals(call.principal(), needed).toList()) {
             ChangeRequest unused = approval.request();
-            if (requests.replace(approval, unused.committedAt(services.clock().instant()))) {
+            if (requests.replace(approval, unused.committedAt(kernel.clock().instant()))) {
                 return () -> requests.find(unused.id()).ifPresent(used -> requests.replace(used, unused));
             }
         }
@@ -92,7 +94,7 @@ public final class Filing {
      * @param operations one for each leaf
      */
     public Verdict refer(Write write, List<Operation> operations) {
-        Difference difference = Difference.of(write, services.authorizer());
+        Difference difference = Difference.of(write, kernel.authorizer());
         return new Verdict.Divert(new Referral(
                 this,
                 difference,
@@ -103,7 +105,7 @@ public final class Filing {
 
     /** It replaces the author's earlier ones for the same leaves and targets; an equal one stays as it is. Returns its id. */
     synchronized String submit(Command command, List<Operation> operations) {
-        SubmittedSets sets = services.changeSets().submitted();
+        SubmittedSets sets = changeSets.submitted();
         String author = command.principal().subject();
         ChangeSet set = sets.prepare(command.principal(), command.comment(), operations);
         for (Submitted earlier : sets.of(author)) {
@@ -132,7 +134,7 @@ public final class Filing {
 
     /** What a change needs; empty if no rule is about it. Throws whatever refuses it: nobody is asked to approve that. */
     private Optional<Referral> examine(Principal author, List<Operation> operations) {
-        return Referral.among(services.transactions()
+        return Referral.among(kernel.transactions()
                 .commit(new Command(author, operations).asDryRun())
                 .objections());
     }
@@ -154,9 +156,8 @@ public final class Filing {
     private Optional<Referral> ofUndoAlone(Command command) {
         return !command.isUndo()
                 ? Optional.empty()
-                : Referral.among(services.transactions()
-                                .commit(command.asDryRun())
-                                .objections())
+                : Referral.among(
+                                kernel.transactions().commit(command.asDryRun()).objections())
                         .filter(undo -> undo.difference().changes().values().stream()
                                         .anyMatch(change -> change.requested().isPresent())
                                 && !isSameAsPlain(command, undo));
@@ -179,7 +180,7 @@ public final class Filing {
 
     private View requestAsChangeSet(Command command) {
         Principal author = command.principal();
-        ChangeSets sets = services.changeSets();
+        ChangeSets sets = changeSets;
         String comment = command.comment();
         String id = sets.create(author, ChangeSet.titleOf(comment)).id();
         boolean isUsed = false;
@@ -191,7 +192,7 @@ public final class Filing {
                             .filter(operation -> !(operation instanceof Operation.Require))
                             .toList());
             if (command.isUndo()) {
-                services.transactions().commit(command.asDryRun()); // fails if an erasure has missed the change set
+                kernel.transactions().commit(command.asDryRun()); // fails if an erasure has missed the change set
             }
             View view = request(author, id, comment, true);
             Draft draft = view.request().draft();
@@ -207,11 +208,11 @@ public final class Filing {
     private View request(Principal author, String changeSet, String comment, boolean isTemporary) {
         ChangeRequests.checkComment(comment);
         // The version comes first: after an edit in between, the request is outdated.
-        long version = services.changeSets()
+        long version = changeSets
                 .stored(author.subject(), changeSet)
                 .map(StoredRecord::version)
                 .orElse(0L);
-        Review review = services.changeSets().review(author, changeSet);
+        Review review = changeSets.review(author, changeSet);
         if (!review.conflicts().isEmpty()) {
             throw new ConflictsException(review.conflicts());
         }
@@ -238,7 +239,7 @@ public final class Filing {
                 author.subject(),
                 RequestAccess.isPerson(author),
                 comment,
-                services.clock().instant(),
+                kernel.clock().instant(),
                 difference.digest(),
                 !difference.guesses().isEmpty(),
                 difference.ownTargets().stream().map(TargetId::value).toList(),
@@ -329,7 +330,7 @@ public final class Filing {
         }
         // The longer it has waited, the less often it is tried: each try is a line of the audit log.
         long seconds =
-                Duration.between(request.created(), services.clock().instant()).toSeconds() / 4;
+                Duration.between(request.created(), kernel.clock().instant()).toSeconds() / 4;
         return refusal(needed, Referral.waits(request), request.id(), Duration.ofSeconds(Math.clamp(seconds, 1, 60)));
     }
 

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.IdempotencyKey;
@@ -93,13 +94,13 @@ final class RequestStore {
         }
     }
 
-    RequestStore(ChangeRequests.Services services, ChangeRequests.Reviewers reviewers) {
-        this.store = services.store();
+    RequestStore(Kernel kernel, ChangeSets changeSets, ChangeRequests.Reviewers reviewers) {
+        this.store = kernel.store();
         this.requests = new Table<>(store, "approvals/requests/", CODEC);
         this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
-        this.changeSets = services.changeSets();
-        this.clock = services.clock();
-        this.targets = services.targets();
+        this.changeSets = changeSets;
+        this.clock = kernel.clock();
+        this.targets = kernel.targets();
         this.reviewers = reviewers;
     }
 

@@ -1,9 +1,9 @@
 package dev.trimtab.api.rest.data;
 
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.transaction.TransactionRequest;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Objection;
@@ -11,9 +11,11 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changeset.ChangeSets;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
@@ -29,39 +31,37 @@ import java.util.stream.Stream;
 public record TriedSettings(TargetView system, boolean needsOthers) {
 
     /** Refuses whoever does not administer the server. */
-    public static void requireAdministrator(Platform platform, Principal principal, String deed) {
-        if (!platform.authorizer()
-                .decide(principal, Action.ADMIN, TargetId.SYSTEM)
-                .allows(Path.ROOT)) {
+    public static void requireAdministrator(Authorizer authorizer, Principal principal, String deed) {
+        if (!authorizer.decide(principal, Action.ADMIN, TargetId.SYSTEM).allows(Path.ROOT)) {
             throw new Failure.Denied(principal.subject() + " may not " + deed).asException();
         }
     }
 
     /** Reads the request, and fails as a commit of its changes of {@code system} would. Nothing is kept. */
-    public static TriedSettings of(Platform platform, Context ctx, Query query, Principal principal) {
+    public static TriedSettings of(
+            TransactionService transactions, ChangeSets changeSets, Context ctx, Query query, Principal principal) {
         String id = query.text("change-set");
-        List<Operation> stored = id == null
-                ? List.of()
-                : platform.changeSets().require(principal, id).operations();
+        List<Operation> stored =
+                id == null ? List.of() : changeSets.require(principal, id).operations();
         List<Operation> operations = Stream.concat(
                         stored.stream(),
-                        TransactionRequest.operations(ctx.bodyAsBytes(), platform.transactions()::checkCount).stream())
+                        TransactionRequest.operations(ctx.bodyAsBytes(), transactions::checkCount).stream())
                 .filter(operation -> operation.target().equals(TargetId.SYSTEM))
                 .toList();
-        return of(platform, principal, operations);
+        return of(transactions, changeSets, principal, operations);
     }
 
     /** The same for some operations on {@code system}. */
-    public static TriedSettings of(Platform platform, Principal principal, List<Operation> operations) {
+    public static TriedSettings of(
+            TransactionService transactions, ChangeSets changeSets, Principal principal, List<Operation> operations) {
         Optional<Objection> objection = operations.isEmpty()
                 ? Optional.empty()
-                : Objection.deciding(platform.transactions()
-                        .tryOut(new Command(principal, operations))
-                        .objections());
+                : Objection.deciding(
+                        transactions.tryOut(new Command(principal, operations)).objections());
         if (objection.orElse(null) instanceof Objection.Denial denial) {
             throw denial.refusal();
         }
-        VisibleTarget tried = platform.changeSets()
+        VisibleTarget tried = changeSets
                 .tryOut(principal, null, operations, TargetId.SYSTEM)
                 .orElseThrow(() -> Targets.notFound(TargetId.SYSTEM));
         return new TriedSettings(tried.view(), objection.isPresent());

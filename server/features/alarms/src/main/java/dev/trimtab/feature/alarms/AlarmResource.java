@@ -2,12 +2,12 @@ package dev.trimtab.feature.alarms;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Principal;
@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code /api/v1/alarms}: the raised alarms as people read them, the worst first and grouped by their causes. */
-record AlarmResource(Platform platform, AlarmList list, Sources sources, Function<String, String> advice) {
+record AlarmResource(Kernel kernel, AlarmList list, Sources sources, Function<String, String> advice) {
     private static final int LISTED_MAX = 1000;
     private static final int BENEATH_MAX = 50;
     private static final int ID_LENGTH = 10;
@@ -40,9 +40,9 @@ record AlarmResource(Platform platform, AlarmList list, Sources sources, Functio
         Query query = Query.of(ctx, Set.of("target", "limit", "shelved"));
         String target = query.text("target");
         if (target != null && !target.isEmpty() && !target.equals(TargetId.SYSTEM.value())) {
-            platform.reads().read(principal, Action.READ, ModelRequest.target(target));
+            kernel.reads().read(principal, Action.READ, ModelRequest.target(target));
         }
-        var rights = new AlarmRights(platform.authorizer(), principal);
+        var rights = new AlarmRights(kernel.authorizer(), principal);
         List<String> unchecked = sources.unchecked();
         List<AlarmGroup> groups = AlarmGroup.of(list.all().stream()
                 .filter(alarm -> alarm.isRaised()
@@ -59,10 +59,7 @@ record AlarmResource(Platform platform, AlarmList list, Sources sources, Functio
         ObjectNode body = Json.object()
                 .put(
                         "checked",
-                        platform.clock()
-                                .instant()
-                                .truncatedTo(ChronoUnit.SECONDS)
-                                .toString())
+                        kernel.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString())
                 .put("fresh", unchecked.isEmpty())
                 .put("total", wanted.size());
         unchecked.forEach(body.putArray("unchecked")::add);
@@ -78,7 +75,7 @@ record AlarmResource(Platform platform, AlarmList list, Sources sources, Functio
     void get(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         String id = ctx.pathParam("id");
-        var rights = new AlarmRights(platform.authorizer(), principal);
+        var rights = new AlarmRights(kernel.authorizer(), principal);
         Alarm alarm = list.all().stream()
                 .filter(one -> one.isRaised()
                         && id.length() == ID_LENGTH
@@ -127,7 +124,7 @@ record AlarmResource(Platform platform, AlarmList list, Sources sources, Functio
                 .put(
                         "url",
                         NodeUrls.OF_MODEL.url(
-                                platform.targets().require(TargetId.SYSTEM).snapshot(), alarm.path()))
+                                kernel.targets().require(TargetId.SYSTEM).snapshot(), alarm.path()))
                 .put("mayCall", rights.mayCall(id.resource()))
                 .put("beneathTotal", group.beneath().size());
         alarm.lastOperatorChange()

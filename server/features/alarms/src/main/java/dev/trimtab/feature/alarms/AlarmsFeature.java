@@ -3,8 +3,10 @@ package dev.trimtab.feature.alarms;
 import com.google.common.base.Suppliers;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
@@ -12,6 +14,7 @@ import dev.trimtab.core.port.action.Actions;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
 import dev.trimtab.feature.alarms.list.AlarmList;
@@ -30,7 +33,9 @@ import dev.trimtab.feature.alarms.source.RuleAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.TargetId;
-import java.nio.file.Path;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
+import dev.trimtab.southbound.Backends;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +46,8 @@ import java.util.stream.Collectors;
 
 /** One list of all that needs somebody, and the routes that tell people. See ADR 103. */
 public final class AlarmsFeature implements Feature {
-    private final Platform platform;
+    private final Kernel kernel;
+    private final Supplier<List<AlarmSource>> sources;
     private final SystemSection<AlarmSettings> section;
     private final ProbeAlarms probes;
     private final Routes routes;
@@ -55,25 +61,36 @@ public final class AlarmsFeature implements Feature {
         }
     }
 
-    /** @param access says which hosts a target's probes may be read from */
-    public AlarmsFeature(Platform platform, Path data, Function<TargetId, Access> access) {
-        this(platform, () -> ServerAlarms.Disk.of(data.toFile()), access);
-    }
-
-    AlarmsFeature(Platform platform, Supplier<ServerAlarms.Disk> disk, Function<TargetId, Access> access) {
-        Targets targets = platform.targets();
-        this.platform = platform;
+    /**
+     * @param sources those of all features
+     * @param access says which hosts a target's probes may be read from
+     */
+    public AlarmsFeature(
+            Kernel kernel,
+            CredentialSource logins,
+            ChangeRequests changeRequests,
+            Workflows workflows,
+            Backends backends,
+            Supervisor supervisor,
+            Supplier<ClusterStatus> cluster,
+            Supplier<List<AlarmSource>> sources,
+            Supplier<ServerAlarms.Disk> disk,
+            Function<TargetId, Access> access) {
+        Targets targets = kernel.targets();
+        this.kernel = kernel;
+        this.sources = sources;
         section = AlarmSettings.section(targets);
         Supplier<NetworkSettings> network = () -> settings().network();
-        probes = new ProbeAlarms(targets, network, access, platform.clock());
-        routes = new Routes(platform, () -> settings().routes());
+        probes = new ProbeAlarms(targets, network, access, kernel.clock());
+        routes = new Routes(
+                kernel, logins, changeRequests, workflows, () -> settings().routes());
         own = List.of(
-                new BackendAlarms(targets, platform.clock(), platform.clock().instant()),
-                new EffectAlarms(targets, platform.backends()),
-                new ServerAlarms(platform, disk),
-                new NodeAlarms(platform.cluster(), platform.clock()),
+                new BackendAlarms(targets, kernel.clock(), kernel.clock().instant()),
+                new EffectAlarms(targets, backends),
+                new ServerAlarms(kernel, supervisor, workflows, disk),
+                new NodeAlarms(cluster, kernel.clock()),
                 new RuleAlarms(targets, () -> settings().rules()),
-                new SettingsAlarms(targets, platform.models(), this::settings),
+                new SettingsAlarms(targets, kernel.models(), this::settings),
                 new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
                 probes,
@@ -82,15 +99,15 @@ public final class AlarmsFeature implements Feature {
     }
 
     private AlarmSettings settings() {
-        return section.in(platform.targets());
+        return section.in(kernel.targets());
     }
 
     private Running begin() {
-        SortedMap<String, AlarmType> types = Sources.types(platform.alarmSources());
-        var tree = new AlarmTree(platform.targets(), platform.clock());
+        SortedMap<String, AlarmType> types = Sources.types(sources.get());
+        var tree = new AlarmTree(kernel.targets(), kernel.clock());
         var list = new AlarmList(
-                platform.store(), tree, types.values(), () -> settings().shelves());
-        return new Running(types, list, new Sources(platform.alarmSources(), list, tree));
+                kernel.store(), tree, types.values(), () -> settings().shelves());
+        return new Running(types, list, new Sources(sources.get(), list, tree));
     }
 
     @Override
@@ -101,9 +118,7 @@ public final class AlarmsFeature implements Feature {
     @Override
     public List<AdmissionCheck> checks() {
         return List.of(new SettingsCheck(
-                section,
-                platform.models(),
-                () -> Sources.types(platform.alarmSources()).keySet()));
+                section, kernel.models(), () -> Sources.types(sources.get()).keySet()));
     }
 
     @Override
@@ -117,14 +132,14 @@ public final class AlarmsFeature implements Feature {
     @Override
     public void routes(RestApi api) {
         Running now = running.get();
-        var resource = new AlarmResource(platform, now.list(), now.sources(), now::advice);
+        var resource = new AlarmResource(kernel, now.list(), now.sources(), now::advice);
         api.routes().get("/api/v1/alarms", api.session().known(resource::list));
         api.routes().get("/api/v1/alarms/{id}", api.session().known(resource::get));
     }
 
     @Override
     public void actions(Actions actions) {
-        new AlarmActions(() -> running.get().list(), routes, platform.authorizer()).addTo(actions);
+        new AlarmActions(() -> running.get().list(), routes, kernel.authorizer()).addTo(actions);
     }
 
     @Override

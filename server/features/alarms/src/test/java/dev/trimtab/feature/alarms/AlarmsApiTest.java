@@ -88,8 +88,15 @@ class AlarmsApiTest {
         rest = new RestFixture(
                 folder,
                 List.of(
-                        platform -> new AlarmsFeature(
-                                platform,
+                        p -> new AlarmsFeature(
+                                p.kernel(),
+                                p.logins(),
+                                p.changeRequests(),
+                                p.workflows(),
+                                p.backends(),
+                                p.supervisor(),
+                                p.cluster(),
+                                p.features()::alarms,
                                 () -> disk,
                                 _ -> AdapterHost.access(AdapterAccess.NONE, CredentialSource.NONE)),
                         _ -> other));

@@ -2,10 +2,10 @@ package dev.trimtab.feature.ci;
 
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Signature;
 import dev.trimtab.workflow.runtime.Library;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.util.List;
 import java.util.function.Function;
 
@@ -14,14 +14,14 @@ import java.util.function.Function;
  *
  * @param access what the adapter of a target may reach
  */
-public record CiFeature(Platform platform, Function<TargetId, Access> access) implements Feature {
+public record CiFeature(Workflows workflows, Function<TargetId, Access> access) implements Feature {
     @Override
     public void workflows(Library library) {
         library.add(
                 "jenkins.build",
                 new Signature(
                         List.of("url", "job", "within"), List.of("credentials", "parameters", "optional-parameters")),
-                new JenkinsBuild(platform.workflows().requests()));
+                new JenkinsBuild(workflows.requests()));
         library.add("source.check", Signature.of("target", "chart", "version"), new SourceCheck(access));
         library.add("trimtab.probe", Signature.of("target", "url", "within"), new EndpointProbe(access));
     }

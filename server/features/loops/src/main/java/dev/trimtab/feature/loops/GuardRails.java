@@ -64,6 +64,11 @@ final class GuardRails implements AdmissionCheck {
         if (loop == null) {
             return;
         }
+        if (control.kind() == Control.Kind.STEER) {
+            throw new Failure.Denied(loop.name() + " may not start or steer instances of workflow " + control.author()
+                            + ": a workflow would act outside the guard rails of the loop")
+                    .asException();
+        }
         requireNotPaused(loop);
         if (control.kind() == Control.Kind.CALL) {
             throw loop.refusal("not-owned", "", "it may not call actions, since no rule bounds what they do");

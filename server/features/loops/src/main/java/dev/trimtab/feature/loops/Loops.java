@@ -81,10 +81,6 @@ public final class Loops {
         });
     }
 
-    public boolean isLoop(Principal principal) {
-        return section.in(targets).containsKey(principal.subject());
-    }
-
     /** In the order of their names, whoever may see them. */
     public Collection<Loop> all() {
         return Collections.unmodifiableCollection(section.in(targets).values());
@@ -123,7 +119,7 @@ public final class Loops {
 
     /** Ends all back-offs of a loop. It is for those who may change its entry in {@code system}, and never for a loop. */
     public void release(Principal principal, Loop loop) {
-        if (isLoop(principal)
+        if (section.in(targets).containsKey(principal.subject())
                 || !authorizer
                         .decide(principal, Action.WRITE, TargetId.SYSTEM)
                         .allows(loop.path().child("hold"))) {

@@ -1,36 +1,39 @@
 package dev.trimtab.feature.loops;
 
+import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.instruments.metrics.Samples;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
+import dev.trimtab.reviews.changeset.ChangeSets;
 import java.util.List;
 
 /** Keeps control loops inside their guard rails. */
 public final class LoopsFeature implements Feature {
-    private final Platform platform;
+    private final History history;
     private final Loops loops;
 
-    public LoopsFeature(Platform platform) {
-        this.platform = platform;
+    public LoopsFeature(Kernel kernel, ChangeSets changeSets, ChangeRequests changeRequests, History history) {
+
         loops = new Loops(
-                platform.store(),
-                platform.targets(),
-                platform.authorizer(),
-                platform.changeSets(),
-                platform.changeRequests(),
-                platform.clock());
-        platform.ownership().add(new LoopOwners(loops));
-        platform.workflows().refuseLoops(loops::isLoop);
+                kernel.store(), kernel.targets(), kernel.authorizer(), changeSets, changeRequests, kernel.clock());
+        this.history = history;
     }
 
     @Override
     public List<AdmissionCheck> checks() {
         return loops.guard();
+    }
+
+    @Override
+    public List<OwnerSource> owners() {
+        return List.of(new LoopOwners(loops));
     }
 
     @Override
@@ -42,7 +45,7 @@ public final class LoopsFeature implements Feature {
     public void routes(RestApi api) {
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
-        var resource = new LoopResource(loops, platform.history(), api.json());
+        var resource = new LoopResource(loops, history, api.json());
         routes.get("/api/v1/loops", session.known(resource::list));
         routes.get("/api/v1/loops/{name}", session.known(resource::get));
         routes.post("/api/v1/loops/{name}/release", session.administers(resource::release));

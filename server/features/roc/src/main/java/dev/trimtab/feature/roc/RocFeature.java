@@ -1,7 +1,6 @@
 package dev.trimtab.feature.roc;
 
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.ResourceRoutes;
@@ -11,7 +10,12 @@ import dev.trimtab.api.rest.model.CommonApi;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.api.rest.node.SystemState;
 import dev.trimtab.api.rest.target.TargetResource;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.log.history.History;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.queries.pick.PickService;
+import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.Backends;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
@@ -25,7 +29,9 @@ import java.util.TreeSet;
  * The routes of Aether's ROC. Each is there twice: at the root, and below {@link #ROOT}, where answers have the forms that ROC's
  * generated clients expect.
  */
-public record RocFeature(Platform services) implements Feature {
+public record RocFeature(
+        Kernel kernel, PickService picks, History history, Backends backends, BackendService backendService)
+        implements Feature {
     static final String ROOT = "/aether-roc-api";
 
     private static final Map<String, String> DOCUMENTS = Map.of(
@@ -35,15 +41,15 @@ public record RocFeature(Platform services) implements Feature {
 
     @Override
     public void routes(RestApi api) {
-        api.use(new RocDialect(new RocValues(api.configurations(), services.picks())));
+        api.use(new RocDialect(new RocValues(api.configurations(), picks)));
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
         Handler patch =
                 session.known(new AetherPatchResource(api.configurations(), api.changes(), api.settings())::patch);
         Handler targets =
-                session.known(new TargetResource(api.configurations(), new SystemState(services.reads()))::names);
-        var transactions = new RocTransactions(services.history(), services.backends());
-        var documents = new ApiDocuments(services.models());
+                session.known(new TargetResource(api.configurations(), new SystemState(kernel.reads()))::names);
+        var transactions = new RocTransactions(history, backends);
+        var documents = new ApiDocuments(kernel.models());
         for (String base : List.of("", ROOT)) {
             routes.add(
                     base + "/aether-roc-api",
@@ -51,7 +57,8 @@ public record RocFeature(Platform services) implements Feature {
             routes.get(base + "/targets", targets);
             routes.get(base + "/transactions", session.known(transactions::list));
             routes.post(
-                    base + "/sdcore/synchronize/{service}", session.administers(new RocSynchronize(services)::post));
+                    base + "/sdcore/synchronize/{service}",
+                    session.administers(new RocSynchronize(kernel.reads(), backends, backendService)::post));
             routes.get(
                     base + "/spec",
                     session.known((ctx, _) -> document(ctx, documents, "aether-top-level-openapi3.yaml")));

@@ -1,13 +1,15 @@
 package dev.trimtab.feature.roc;
 
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.BackendService;
+import dev.trimtab.southbound.Backends;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Set;
@@ -18,24 +20,23 @@ import java.util.stream.Collectors;
  *
  * <p>ROC takes the last segment for the host of its adapter. Here it is never an address: only configured backends are contacted.
  */
-public record RocSynchronize(Platform services) {
+public record RocSynchronize(ReadService reads, Backends backends, BackendService backendService) {
 
     public void post(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        List<TargetId> enterprises = services.reads().all(principal, Action.READ).stream()
+        List<TargetId> enterprises = reads.all(principal, Action.READ).stream()
                 .filter(target -> target.model().id().name().equals("aether"))
                 .map(target -> target.view().snapshot().target())
-                .filter(target -> services.reads().mayChangeAll(principal, target))
+                .filter(target -> reads.mayChangeAll(principal, target))
                 .toList();
         if (enterprises.isEmpty()) {
             throw new Failure.Denied(principal.subject() + " may not change all of any enterprise").asException();
         }
-        List<TargetId> driven =
-                enterprises.stream().filter(services.backends()::drives).toList();
+        List<TargetId> driven = enterprises.stream().filter(backends::drives).toList();
         if (driven.isEmpty()) {
             throw new Failure.FailedPrecondition("none of your enterprises has a backend").asException();
         }
-        driven.forEach(target -> services.backendService().correct(principal, target));
+        driven.forEach(target -> backendService.correct(principal, target));
         String names = driven.stream().map(TargetId::value).collect(Collectors.joining(", "));
         ctx.contentType(Media.JSON.type())
                 .result(Json.bytes(Json.object().put("response", "synchronization has begun for " + names)));

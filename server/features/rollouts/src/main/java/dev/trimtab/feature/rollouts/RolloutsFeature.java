@@ -5,11 +5,12 @@ import static io.javalin.http.HandlerType.POST;
 
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
@@ -18,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** Rolls a version out to clusters of the model {@code lifecycle}, wave by wave. */
 public final class RolloutsFeature implements Feature {
@@ -26,18 +28,22 @@ public final class RolloutsFeature implements Feature {
     private final Rollouts all;
     private final List<AlarmSource> alarms;
 
-    public RolloutsFeature(Platform platform) {
-        workflows = platform.workflows();
-        ownership = platform.ownership();
-        all = new Rollouts(workflows, platform.reads(), platform.transactions(), ownership, platform.clock());
-        alarms = List.of(new ReleaseAlarms(platform.targets()), new RolloutAlarms(workflows, platform.clock()));
-        platform.provide(new OpenRollouts(all));
+    public RolloutsFeature(Kernel kernel, Workflows workflows, Ownership ownership) {
+        this.workflows = workflows;
+        this.ownership = ownership;
+        all = new Rollouts(workflows, kernel.reads(), kernel.transactions(), ownership, kernel.clock());
+        alarms = List.of(new ReleaseAlarms(kernel.targets()), new RolloutAlarms(workflows, kernel.clock()));
     }
 
     @Override
     public void workflows(Library library) {
         RolloutSteps.addTo(library, ownership);
         library.add(Objects.requireNonNull(RolloutsFeature.class.getResource("rollout.yaml")));
+    }
+
+    @Override
+    public Optional<UnfinishedWork> unfinishedWork() {
+        return Optional.of(new OpenRollouts(all));
     }
 
     @Override

@@ -1,8 +1,11 @@
 package dev.trimtab.feature.services;
 
+import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.feature.services.catalog.CatalogReader;
@@ -15,31 +18,47 @@ import dev.trimtab.feature.services.status.OutdatedAlarms;
 import dev.trimtab.feature.services.status.StatusTracker;
 import dev.trimtab.feature.services.status.TemplateAlarms;
 import dev.trimtab.instruments.metrics.Samples;
+import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Optional;
 
 /** Renders service instances into their targets. */
 public final class ServicesFeature implements Feature {
-    private final CatalogReader catalogs;
+    private final Renderer renderer;
+    private final List<OwnerSource> owners;
     private final StatusTracker status;
     private final ServiceResource resource;
     private final TemplateAlarms faults;
     private final OutdatedAlarms outdated;
     private final Restorer restorer;
 
-    public ServicesFeature(Platform platform) {
-        catalogs = new CatalogReader(platform.models().system().model());
-        platform.transactions()
-                .claims()
-                .renderWith(new ServiceRenderer(catalogs, platform.models(), platform.authorizer(), platform.store()));
-        platform.ownership().add(new PoolLeaves(catalogs, platform.targets(), platform.models()));
-        platform.ownership()
-                .add(new InstanceSecrets(catalogs, platform.targets(), platform.models(), platform.authorizer()));
-        restorer = new Restorer(platform, catalogs);
-        status = new StatusTracker(platform, catalogs);
-        platform.reads().deriveStateWith(status::beforeRead);
-        resource = new ServiceResource(platform, catalogs, status);
-        faults = new TemplateAlarms(catalogs, platform.targets(), platform.models());
-        outdated = new OutdatedAlarms(catalogs, platform);
+    public ServicesFeature(Kernel kernel, Ownership ownership) {
+        var catalogs = new CatalogReader(kernel.models().system().model());
+        renderer = new ServiceRenderer(catalogs, kernel.models(), kernel.authorizer(), kernel.store());
+        owners = List.of(
+                new PoolLeaves(catalogs, kernel.targets(), kernel.models()),
+                new InstanceSecrets(catalogs, kernel.targets(), kernel.models(), kernel.authorizer()));
+        restorer = new Restorer(kernel, ownership, catalogs);
+        status = new StatusTracker(kernel, catalogs);
+
+        resource = new ServiceResource(kernel, catalogs, status);
+        faults = new TemplateAlarms(catalogs, kernel.targets(), kernel.models());
+        outdated = new OutdatedAlarms(catalogs, kernel, ownership);
+    }
+
+    @Override
+    public Optional<Renderer> renderer() {
+        return Optional.of(renderer);
+    }
+
+    @Override
+    public List<OwnerSource> owners() {
+        return owners;
+    }
+
+    @Override
+    public void beforeRead(TargetId target) {
+        status.beforeRead(target);
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -185,7 +186,7 @@ final class Lab implements AutoCloseable {
                 TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT));
         transactions.start();
         renderer = new ServiceRenderer(new CatalogReader(SYSTEM.model()), models, authorizer, store);
-        transactions.claims().renderWith(renderer);
+        transactions.extend(CommitPorts.of(renderer));
     }
 
     /** Another leader takes over, which has nothing but the store. */

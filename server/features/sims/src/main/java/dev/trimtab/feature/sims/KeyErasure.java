@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Lists;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.BlockedException;
@@ -23,7 +23,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.feature.sims.erasure.Erasures;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.reviews.changerequest.ChangeRequests;
+import dev.trimtab.southbound.BackendService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,8 @@ final class KeyErasure implements ActionHandler {
             "A core keeps keys that Trimtab does not know as its own: those that it had before the import, or got after a backup that was since restored. Delete such subscribers at the core.",
             "The Raft log of each node has them, encrypted, until it is compacted. It is in no backup, and no request reads it.");
 
-    private final Platform services;
+    private final Kernel kernel;
+    private final BackendService backendService;
     private final Erasures erasures;
 
     /** At most one for each target. */
@@ -68,21 +69,10 @@ final class KeyErasure implements ActionHandler {
 
     private record Running(Path site, JsonNode input, Future<JsonNode> output) {}
 
-    KeyErasure(Platform services) {
-        this.services = services;
-        this.erasures = new Erasures(
-                services.store(),
-                new ChangeRequests.Services(
-                        services.store(),
-                        services.targets(),
-                        services.models(),
-                        services.authorizer(),
-                        services.transactions(),
-                        services.changeSets(),
-                        services.clock()),
-                services.changeRequests(),
-                services.ownership(),
-                services.workflows().secretHolder());
+    KeyErasure(Kernel kernel, BackendService backendService, Erasures erasures) {
+        this.kernel = kernel;
+        this.backendService = backendService;
+        this.erasures = erasures;
     }
 
     /** A long history takes longer than an action may. Then the work goes on, and the same call again waits for it. */
@@ -127,11 +117,11 @@ final class KeyErasure implements ActionHandler {
     private JsonNode run(ActionCall call) {
         Principal principal = call.principal();
         TargetId target = call.target();
-        VisibleTarget visible = services.reads().read(principal, Action.READ, target);
+        VisibleTarget visible = kernel.reads().read(principal, Action.READ, target);
         var site = new SiteCards(
                 visible,
                 Objects.requireNonNull(call.path().elements().getFirst().keys().get("site-id")));
-        var cards = new ErasedCards(visible, site, new CardHistory(services.store(), target));
+        var cards = new ErasedCards(visible, site, new CardHistory(kernel.store(), target));
         cards.choose(
                 call.input().path("card").valueStream().map(JsonNode::asText).toList());
 
@@ -172,7 +162,7 @@ final class KeyErasure implements ActionHandler {
                     principal, operations, "erasure of the keys of retired SIM cards", "", Map.of(), false));
         }
         if (last != null && last.index() > 0) {
-            services.backendService().await(last, WAIT, null);
+            backendService.await(last, WAIT, null);
         }
     }
 
@@ -185,7 +175,7 @@ final class KeyErasure implements ActionHandler {
 
     private CommitResult commit(Command command) {
         try {
-            return services.transactions().commit(command);
+            return kernel.transactions().commit(command);
         } catch (FailureException e) {
             if (e instanceof BlockedException || e.failure() instanceof Failure.ApprovalRequired) {
                 String why = e.failure() instanceof Failure.ApprovalRequired

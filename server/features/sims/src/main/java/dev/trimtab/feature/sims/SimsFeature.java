@@ -1,17 +1,33 @@
 package dev.trimtab.feature.sims;
 
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.log.history.SecretHolder;
 import dev.trimtab.core.port.action.Actions;
 import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.feature.sims.erasure.Erasures;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
+import dev.trimtab.reviews.changeset.ChangeSets;
+import dev.trimtab.southbound.BackendService;
 
 /** Imports the files of SIM card vendors into Aether's sites, and erases the keys of retired cards. */
-public record SimsFeature(Platform services) implements Feature {
+public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backends) implements Feature {
+
+    public SimsFeature(
+            Kernel kernel,
+            ChangeSets changeSets,
+            ChangeRequests requests,
+            Ownership ownership,
+            SecretHolder workflows,
+            BackendService backends) {
+        this(kernel, new Erasures(kernel, changeSets, requests, ownership, workflows), backends);
+    }
 
     @Override
     public void routes(RestApi api) {
-        var imports = new SimImportResource(services.reads(), api.changes(), api.settings());
+        var imports = new SimImportResource(kernel.reads(), api.changes(), api.settings());
         api.routes()
                 .post(
                         "/api/v1/targets/{target}/sims/import",
@@ -20,6 +36,6 @@ public record SimsFeature(Platform services) implements Feature {
 
     @Override
     public void actions(Actions actions) {
-        actions.register(SiteCards.MODEL, "/site/erase-sim-keys", new KeyErasure(services));
+        actions.register(SiteCards.MODEL, "/site/erase-sim-keys", new KeyErasure(kernel, backends, erasures));
     }
 }

@@ -29,7 +29,15 @@ abstract class SimsFixture {
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        rest = new RestFixture(folder, List.of(SimsFeature::new));
+        rest = new RestFixture(
+                folder,
+                List.of(p -> new SimsFeature(
+                        p.kernel(),
+                        p.changeSets(),
+                        p.changeRequests(),
+                        p.ownership(),
+                        p.workflows().secretHolder(),
+                        p.backendService())));
         String group =
                 "{'device-group-id': '%s', 'mbr': {'uplink': 1000000, 'downlink': 1000000}, 'traffic-class': 'best'}";
         ok(rest.put("/aether/v2.1.x/acme/traffic-class/best", "{'qci': 9}"));

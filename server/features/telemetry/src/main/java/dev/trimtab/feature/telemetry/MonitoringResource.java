@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -16,6 +16,7 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.telemetry.dial.Dials;
 import dev.trimtab.feature.telemetry.dial.ScrapeTarget;
+import dev.trimtab.instruments.Instruments;
 import dev.trimtab.instruments.metrics.Metrics;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -27,14 +28,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /** What Prometheus, and a proxy in front of it, ask the server. */
-record MonitoringResource(Platform services, Dials dials) {
+record MonitoringResource(Kernel kernel, Instruments instruments, Dials dials) {
     /** nginx has 4 KiB for all headers of an answer. */
     private static final int ENTERPRISES_CHARS_MAX = 3000;
 
     /** {@code GET /metrics}. Its labels name targets, workflows, loops and dials. */
     void metrics(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        PolicyDecision reader = services.authorizer().decide(principal, Action.READ, TargetId.SYSTEM);
+        PolicyDecision reader = kernel.authorizer().decide(principal, Action.READ, TargetId.SYSTEM);
         if (!reader.allows(Path.parse("/system/targets"))) {
             throw new Failure.Denied(principal.subject()
                             + " may not read the metrics; they need the right to read /system/targets")
@@ -42,14 +43,14 @@ record MonitoringResource(Platform services, Dials dials) {
         }
         ctx.header("Cache-Control", "no-store")
                 .contentType(Metrics.CONTENT_TYPE)
-                .result(services.instruments().metrics().scrape());
+                .result(instruments.metrics().scrape());
     }
 
     /** {@code GET /api/v1/service-discovery}, in the form of Prometheus' {@code http_sd_configs}. */
     void discovery(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         ArrayNode groups = Json.array();
-        for (VisibleTarget target : services.reads().all(principal, Action.READ)) {
+        for (VisibleTarget target : kernel.reads().all(principal, Action.READ)) {
             for (ScrapeTarget scraped : dials.scrapeTargets(target)) {
                 ObjectNode group = groups.addObject();
                 group.putArray("targets").add(scraped.address());
@@ -67,11 +68,11 @@ record MonitoringResource(Platform services, Dials dials) {
         String wanted =
                 Objects.requireNonNullElse(Query.of(ctx, Set.of("enterprise")).text("enterprise"), "");
         List<String> enterprises = new ArrayList<>();
-        for (VisibleTarget target : services.reads().all(principal, Action.READ)) {
+        for (VisibleTarget target : kernel.reads().all(principal, Action.READ)) {
             TargetId id = target.view().snapshot().target();
             if (!id.equals(TargetId.SYSTEM)
                     && (wanted.isEmpty() || id.value().equals(wanted))
-                    && dials.areVisible(target, services.authorizer().decide(principal, Action.READ, id))) {
+                    && dials.areVisible(target, kernel.authorizer().decide(principal, Action.READ, id))) {
                 enterprises.add(id.value());
             }
         }

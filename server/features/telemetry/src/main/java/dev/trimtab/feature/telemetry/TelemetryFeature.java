@@ -1,39 +1,73 @@
 package dev.trimtab.feature.telemetry;
 
 import dev.trimtab.api.feature.Feature;
-import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Supervisor;
+import dev.trimtab.core.transaction.CommitObserver;
 import dev.trimtab.feature.telemetry.dial.Dials;
 import dev.trimtab.instruments.Instruments;
 import dev.trimtab.instruments.metrics.Samples;
+import dev.trimtab.queries.past.PastService;
+import dev.trimtab.reviews.changeset.ChangeSets;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.util.List;
 
 /** Dials, timelines, and the metrics of one set of services. */
 public final class TelemetryFeature implements Feature {
-    private final Platform platform;
+    private final Kernel kernel;
+    private final Instruments instruments;
+    private final History history;
+    private final ChangeSets changeSets;
+    private final RequestMemory memory;
+    private final PastService past;
+    private final Supervisor supervisor;
+    private final Workflows workflows;
     private final Dials dials;
 
-    public TelemetryFeature(Platform platform) {
-        this.platform = platform;
-        dials = new Dials(platform.targets(), platform.logins(), platform.clock());
+    public TelemetryFeature(
+            Kernel kernel,
+            CredentialSource logins,
+            Instruments instruments,
+            History history,
+            ChangeSets changeSets,
+            RequestMemory memory,
+            PastService past,
+            Supervisor supervisor,
+            Workflows workflows) {
+        this.kernel = kernel;
+        this.instruments = instruments;
+        this.history = history;
+        this.changeSets = changeSets;
+        this.memory = memory;
+        this.past = past;
+        this.supervisor = supervisor;
+        this.workflows = workflows;
+        dials = new Dials(kernel.targets(), logins, kernel.clock());
 
-        Instruments instruments = platform.instruments();
-        platform.transactions().observe((stages, transaction, failure) -> {
-            instruments.tracing().answered(stages, transaction, failure != null);
-            instruments.metrics().answered(stages, transaction, failure);
-        });
         instruments.metrics().leads(true);
     }
 
     @Override
     public List<AdmissionCheck> checks() {
-        return List.of(dials.check(platform.models()));
+        return List.of(dials.check(kernel.models()));
+    }
+
+    @Override
+    public List<CommitObserver> commitObservers() {
+        return List.of((stages, transaction, failure) -> {
+            instruments.tracing().answered(stages, transaction, failure != null);
+            instruments.metrics().answered(stages, transaction, failure);
+        });
     }
 
     @Override
@@ -50,31 +84,34 @@ public final class TelemetryFeature implements Feature {
     public void routes(RestApi api) {
         ResourceRoutes routes = api.routes();
         SessionResource session = api.session();
-        var monitoring = new MonitoringResource(platform, dials);
+        var monitoring = new MonitoringResource(kernel, instruments, dials);
         routes.get("/metrics", session.guarded(AuditEvent.Action.READ, monitoring::metrics));
         routes.get("/api/v1/service-discovery", session.known(monitoring::discovery));
         routes.get("/api/v1/proxy-auth", session.guarded(AuditEvent.Action.READ, monitoring::proxyAuth));
-        routes.get("/api/v1/transactions/{index}/timeline", session.known(new TimelineResource(platform)::get));
-        var resource = new DialResource(platform.reads(), dials);
+        routes.get(
+                "/api/v1/transactions/{index}/timeline",
+                session.known(new TimelineResource(kernel, history, instruments)::get));
+        var resource = new DialResource(kernel.reads(), dials);
         routes.get("/api/v1/targets/{target}/dials", session.known(resource::list));
         routes.get("/api/v1/targets/{target}/dials/history", session.known(resource::history));
         routes.post(
-                "/api/v1/dials/{name}/preview", session.administers(new DialPreviewResource(platform, dials)::post));
+                "/api/v1/dials/{name}/preview",
+                session.administers(new DialPreviewResource(kernel, changeSets, dials)::post));
     }
 
     @Override
     public void metrics(Samples samples) {
 
-        new MemoryMetrics(platform).accept(samples);
-        new BackendMetrics(platform.targets(), platform.past()).accept(samples);
-        new ServiceMetrics(platform.transactions(), platform.supervisor(), platform.workflows()).accept(samples);
+        new MemoryMetrics(kernel, memory).accept(samples);
+        new BackendMetrics(kernel.targets(), past).accept(samples);
+        new ServiceMetrics(kernel.transactions(), supervisor, workflows).accept(samples);
         Samples.Family up = samples.gauge("dial_up", "1 if Prometheus has answered the dial's last query", "dial");
         dials.statuses().forEach((dial, status) -> up.add(status == Dials.Status.OK ? 1 : 0, dial));
     }
 
     @Override
     public void close() {
-        platform.instruments().metrics().leads(false);
+        instruments.metrics().leads(false);
 
         dials.close();
     }

@@ -2,15 +2,17 @@ package dev.trimtab.feature.telemetry;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.transaction.TransactionResource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.instruments.Instruments;
 import dev.trimtab.instruments.trace.Stage;
 import dev.trimtab.instruments.trace.Timelines;
 import dev.trimtab.model.Path;
@@ -22,13 +24,12 @@ import java.util.List;
 import java.util.Set;
 
 /** The stages of a transaction: {@code /api/v1/transactions/{index}/timeline}. */
-record TimelineResource(Platform services) {
+record TimelineResource(Kernel kernel, History history, Instruments instruments) {
     void get(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        Transaction transaction = services.history()
-                .require(principal, TransactionResource.index(ctx))
-                .transaction();
-        Timelines timelines = services.instruments().tracing().timelines();
+        Transaction transaction =
+                history.require(principal, TransactionResource.index(ctx)).transaction();
+        Timelines timelines = instruments.tracing().timelines();
         ObjectNode body = Json.object().put("transaction", transaction.index());
         timelines.traceId(transaction.index()).ifPresent(trace -> body.put("trace", trace));
         List<Stage> stages = timelines.stages(transaction.index()).stream()
@@ -45,7 +46,7 @@ record TimelineResource(Platform services) {
         return backend == null
                 || (seen.targets().containsKey(backend.target())
                         && (stage.detail().isEmpty()
-                                || services.authorizer()
+                                || kernel.authorizer()
                                         .decide(principal, Action.READ, backend.target())
                                         .allows(Path.ROOT)));
     }

@@ -1,12 +1,13 @@
 package dev.trimtab.feature.alarms.route;
 
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequest;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,10 +16,10 @@ import java.util.stream.Stream;
 final class Approvals {
     private Approvals() {}
 
-    static List<Situation.Approval> waiting(Platform platform) {
+    static List<Situation.Approval> waiting(ChangeRequests changeRequests, Workflows workflows) {
         return Stream.concat(
-                        platform.changeRequests().waiting().stream().map(Approvals::of),
-                        platform.workflows().unfinished().stream().flatMap(instance -> of(instance).stream()))
+                        changeRequests.waiting().stream().map(Approvals::of),
+                        workflows.unfinished().stream().flatMap(instance -> of(instance).stream()))
                 .toList();
     }
 

@@ -3,10 +3,11 @@ package dev.trimtab.feature.alarms.route;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.HttpClients;
 import dev.trimtab.connections.Login;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -22,6 +23,8 @@ import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmTree;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequests;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.net.URI;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -50,7 +53,9 @@ public final class Routes implements AlarmSource, AutoCloseable {
             "Check the receiver, and test the route. People may have missed alarms that came and went meanwhile.");
     private static final int ERROR_MAX = 1024;
 
-    private final Platform platform;
+    private final Kernel kernel;
+    private final CredentialSource logins;
+    private final Supplier<List<Situation.Approval>> waiting;
     private final Supplier<Settings> settings;
     private final HttpClients clients = new HttpClients();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -66,8 +71,15 @@ public final class Routes implements AlarmSource, AutoCloseable {
     /** The routes, the hosts that they may send to, and the URL of the portal, without a slash at the end or empty. */
     public record Settings(List<Route> routes, List<String> hosts, String portal) {}
 
-    public Routes(Platform platform, Supplier<Settings> settings) {
-        this.platform = platform;
+    public Routes(
+            Kernel kernel,
+            CredentialSource logins,
+            ChangeRequests requests,
+            Workflows workflows,
+            Supplier<Settings> settings) {
+        this.waiting = () -> Approvals.waiting(requests, workflows);
+        this.kernel = kernel;
+        this.logins = logins;
         this.settings = settings;
     }
 
@@ -85,11 +97,11 @@ public final class Routes implements AlarmSource, AutoCloseable {
                     .values()
                     .forEach(round -> round.cancel(true));
             rounds.keySet().retainAll(audiences);
-            Outbox.retain(platform.store(), now.routes());
+            Outbox.retain(kernel.store(), now.routes());
             known = now.routes();
         }
         List<Situation.Approval> approvals =
-                now.routes().stream().anyMatch(Route::approvals) ? Approvals.waiting(platform) : List.of();
+                now.routes().stream().anyMatch(Route::approvals) ? waiting.get() : List.of();
         List<Object> present = List.of(now.routes(), alarms, approvals);
         if (!present.equals(situationsOf)) {
             situations.clear();
@@ -120,22 +132,19 @@ public final class Routes implements AlarmSource, AutoCloseable {
 
     private Delivery delivery(Route route) {
         return deliveries.computeIfAbsent(
-                route.audience(), _ -> new Delivery(new Outbox(platform.store(), route), platform.clock()));
+                route.audience(), _ -> new Delivery(new Outbox(kernel.store(), route), kernel.clock()));
     }
 
     private Receiver receiver(Route route, Settings now) throws DeliveryException {
         URI address = route.address(now.hosts());
         String credentials = route.receiver().path("credentials").asText();
         if (route.kind().equals("webhook")) {
-            return new WebhookReceiver(
-                    address, platform.logins().named(credentials), now.portal(), clients, platform.clock());
+            return new WebhookReceiver(address, logins.named(credentials), now.portal(), clients, kernel.clock());
         }
-        Login login = credentials.isEmpty()
-                ? Login.ANONYMOUS
-                : Login.of(platform.logins().named(credentials));
+        Login login = credentials.isEmpty() ? Login.ANONYMOUS : Login.of(logins.named(credentials));
         return route.kind().equals("mail")
                 ? new MailReceiver(address, route.receiver(), login, now.portal())
-                : new AlertmanagerReceiver(address, login, now.portal(), clients, platform.clock());
+                : new AlertmanagerReceiver(address, login, now.portal(), clients, kernel.clock());
     }
 
     private void show(List<Route> routes) {
@@ -160,7 +169,7 @@ public final class Routes implements AlarmSource, AutoCloseable {
                 .forEach(gone -> edits.add(
                         new Edit.Delete(AlarmTree.ALARMS.child(new PathElement("route", Map.of("name", gone))), "{}")));
         if (!edits.isEmpty()) {
-            platform.targets().report(TargetId.SYSTEM, edits, platform.clock().instant());
+            kernel.targets().report(TargetId.SYSTEM, edits, kernel.clock().instant());
         }
         shown = outcomes;
     }
@@ -177,7 +186,7 @@ public final class Routes implements AlarmSource, AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new Failure.NotFound("there is no route " + name).asException());
         String error = delivery(route)
-                .test(Notice.ofTest(name, by.subject(), platform.clock().instant()), () -> receiver(route, now));
+                .test(Notice.ofTest(name, by.subject(), kernel.clock().instant()), () -> receiver(route, now));
         if (!error.isEmpty()) {
             throw new Failure.FailedPrecondition("the test was not delivered: " + error).asException();
         }

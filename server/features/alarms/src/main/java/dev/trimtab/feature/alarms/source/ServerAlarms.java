@@ -1,6 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.api.platform.Platform;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -11,11 +11,13 @@ import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.runtime.controller.ControllerStatus;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.runtime.Workflows;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +29,8 @@ import java.util.function.Supplier;
  *
  * @param disk of the data folder
  */
-public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements AlarmSource {
+public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workflows, Supplier<Disk> disk)
+        implements AlarmSource {
     private static final AlarmType BACKUP =
             new AlarmType("backup-failed", "Check the folder of backups, and the room on its disk.");
     private static final AlarmType MEMORY =
@@ -67,7 +70,7 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
 
     @Override
     public void check(Findings findings) {
-        TargetView system = platform.targets().require(TargetId.SYSTEM);
+        TargetView system = kernel.targets().require(TargetId.SYSTEM);
         DataNode state = DataNode.root(system, Content.STATE).at("system");
         backups(state.at("backups"), findings);
         plugins(state.at("models"), findings);
@@ -111,10 +114,10 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
     }
 
     private void room(DataNode targets, Findings findings) {
-        long limit = platform.transactions().admission().memory().limit();
+        long limit = kernel.transactions().admission().memory().limit();
         near(
                 MEMORY.at(Resource.SERVER),
-                platform.targets().bytes(),
+                kernel.targets().bytes(),
                 limit,
                 NEAR_PERCENT,
                 "The configurations take %d %% of the memory that they may have",
@@ -124,7 +127,7 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
                 var target = new TargetId(entry.text("name"));
                 near(
                         MEMORY.at(Resource.of(target)),
-                        platform.targets().bytes(target),
+                        kernel.targets().bytes(target),
                         entry.number("quota") << 20,
                         NEAR_PERCENT,
                         "The configuration of " + target + " takes %d %% of its quota",
@@ -151,7 +154,7 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
     }
 
     private void controllers(Findings findings) {
-        for (ControllerStatus status : platform.supervisor().status()) {
+        for (ControllerStatus status : supervisor.status()) {
             for (ControllerStatus.Problem problem : status.problems()) {
                 String name = (status.name() + " " + problem.subject()).strip();
                 findings.raise(new Finding(
@@ -165,7 +168,7 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
     }
 
     private void workflows(Findings findings) {
-        for (var instance : platform.workflows().unfinished()) {
+        for (var instance : workflows.unfinished()) {
             if (instance.state().status() == State.Status.FAILED) {
                 findings.raise(new Finding(
                                 AlarmType.WORKFLOW_FAILED.at(instance.resource(), instance.id()),
@@ -179,9 +182,9 @@ public record ServerAlarms(Platform platform, Supplier<Disk> disk) implements Al
 
     /** The cause may name any target, so the text leaves it out. */
     private void undos(Findings findings) {
-        for (PendingCommit commit : platform.transactions().confirmedCommits().failedUndos()) {
+        for (PendingCommit commit : kernel.transactions().confirmedCommits().failedUndos()) {
             TargetId first = commit.targets().stream()
-                    .filter(target -> platform.targets().findLoaded(target).isPresent())
+                    .filter(target -> kernel.targets().findLoaded(target).isPresent())
                     .findFirst()
                     .orElse(TargetId.SYSTEM);
             String text = "Commit '" + commit.id() + "' of " + commit.author()

@@ -3,7 +3,6 @@ package dev.trimtab.feature.gitops.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
@@ -56,9 +55,9 @@ public final class PlanResource {
     private final Changes changes;
     private final RestSettings settings;
 
-    public PlanResource(Platform services, GitOps gitOps, Changes changes, RestSettings settings) {
+    public PlanResource(ReadService reads, GitOps gitOps, Changes changes, RestSettings settings) {
         this.gitOps = gitOps;
-        this.reads = services.reads();
+        this.reads = reads;
         this.changes = changes;
         this.settings = settings;
     }

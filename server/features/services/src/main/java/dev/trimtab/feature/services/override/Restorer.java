@@ -1,8 +1,9 @@
 package dev.trimtab.feature.services.override;
 
 import dev.trimtab.access.ownership.Overrides;
-import dev.trimtab.api.platform.Platform;
+import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.connections.Backoff;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.claim.Claim;
@@ -50,7 +51,8 @@ public final class Restorer implements AlarmSource {
     private static final int FAILURES_BEFORE_ALARM = 2;
     private static final int SINGLE_INSTANCES_MAX = 20;
 
-    private final Platform platform;
+    private final Kernel kernel;
+    private final Ownership ownership;
     private final CatalogReader catalogs;
     private final Map<TargetId, Retry> retries = new ConcurrentHashMap<>();
     private volatile boolean hasPolled;
@@ -58,8 +60,9 @@ public final class Restorer implements AlarmSource {
     /** @param problem empty if it only has to wait, as for a lock */
     private record Retry(int failures, Instant next, String problem) {}
 
-    public Restorer(Platform platform, CatalogReader catalogs) {
-        this.platform = platform;
+    public Restorer(Kernel kernel, Ownership ownership, CatalogReader catalogs) {
+        this.kernel = kernel;
+        this.ownership = ownership;
         this.catalogs = catalogs;
     }
 
@@ -69,20 +72,20 @@ public final class Restorer implements AlarmSource {
     }
 
     private void poll() {
-        Set<TargetId> targets = catalogs.in(platform.targets()).byTarget().keySet();
+        Set<TargetId> targets = catalogs.in(kernel.targets()).byTarget().keySet();
         retries.keySet().retainAll(targets);
         targets.forEach(this::attempt);
         hasPolled = true;
     }
 
     private void attempt(TargetId target) {
-        Instant now = platform.clock().instant();
+        Instant now = kernel.clock().instant();
         Retry last = retries.getOrDefault(target, new Retry(0, now, ""));
         if (now.isBefore(last.next())) {
             return;
         }
         try {
-            platform.targets().find(target).ifPresent(view -> restore(target, due(view.snapshot())));
+            kernel.targets().find(target).ifPresent(view -> restore(target, due(view.snapshot())));
             retries.remove(target);
         } catch (FailureException e) {
             boolean waits = e instanceof TargetLockedException || e.failure() instanceof Failure.Unavailable;
@@ -97,11 +100,11 @@ public final class Restorer implements AlarmSource {
     }
 
     private List<Claim> due(TargetSnapshot snapshot) {
-        Claims claims = platform.ownership().claims(snapshot);
+        Claims claims = ownership.claims(snapshot);
         if (claims.overridden().isEmpty()) {
             return List.of();
         }
-        List<Overrides.Entry> open = platform.ownership().overrides().allowingWrites(snapshot.target());
+        List<Overrides.Entry> open = ownership.overrides().allowingWrites(snapshot.target());
         return claims.overridden().stream()
                 .filter(node -> Overrides.covering(open, node.path()).isEmpty())
                 .flatMap(node -> Stream.ofNullable(claims.winner(node)))
@@ -142,7 +145,7 @@ public final class Restorer implements AlarmSource {
                 .distinct()
                 .<Operation>map(path -> new Operation.Require(target, path, ALWAYS))
                 .toList();
-        platform.transactions()
+        kernel.transactions()
                 .commit(new Command(
                         SERVICES,
                         operations,

@@ -2,11 +2,11 @@ package dev.trimtab.feature.services.rest;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.claim.ServiceInstance;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The services that a caller may use or read, and the status of their instances. */
-public record ServiceResource(Platform platform, CatalogReader catalogs, StatusTracker tracker) {
+public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTracker tracker) {
     private static final int PAGE = 100;
     private static final int PAGE_MAX = 1000;
 
@@ -42,9 +42,9 @@ public record ServiceResource(Platform platform, CatalogReader catalogs, StatusT
     }
 
     private VisibleServices visibleTo(Principal principal) {
-        Catalog catalog = catalogs.in(platform.targets());
+        Catalog catalog = catalogs.in(kernel.targets());
         return new VisibleServices(
-                catalog, catalogs.compile(catalog, platform.models()::find), platform.authorizer(), principal);
+                catalog, catalogs.compile(catalog, kernel.models()::find), kernel.authorizer(), principal);
     }
 
     private void list(Context ctx, Principal principal) {
@@ -144,7 +144,7 @@ public record ServiceResource(Platform platform, CatalogReader catalogs, StatusT
     }
 
     private ServiceInstance instance(Offer offer, Path path) {
-        TargetSnapshot home = platform.targets().require(offer.home().id()).snapshot();
+        TargetSnapshot home = kernel.targets().require(offer.home().id()).snapshot();
         return new ServiceInstance(
                 offer.definition().name(),
                 home.target(),

@@ -5,7 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SortedMultiset;
 import com.google.common.collect.TreeMultiset;
-import dev.trimtab.api.platform.Platform;
+import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -23,7 +24,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Services whose stored output differs from what their templates make now, as after an upgrade. */
-public record OutdatedAlarms(CatalogReader catalogs, Platform platform) implements AlarmSource {
+public record OutdatedAlarms(CatalogReader catalogs, Kernel kernel, Ownership ownership) implements AlarmSource {
     private static final AlarmType OUTDATED = new AlarmType(
             "service-outdated",
             "Preview the difference with trimtab services redeploy --dry-run, then redeploy the service.");
@@ -41,16 +42,16 @@ public record OutdatedAlarms(CatalogReader catalogs, Platform platform) implemen
     /** The text has no values: whoever may read the definition sees it. */
     @Override
     public void check(Findings findings) {
-        if (!platform.models().loading().isEmpty()) {
+        if (!kernel.models().loading().isEmpty()) {
             findings.keep(_ -> true);
             return;
         }
-        Catalog catalog = catalogs.in(platform.targets());
+        Catalog catalog = catalogs.in(kernel.targets());
         Map<String, SortedMultiset<TargetId>> byService = new HashMap<>();
         for (TargetId target : catalog.byTarget().keySet()) {
-            Claims claims = platform.targets()
+            Claims claims = kernel.targets()
                     .find(target)
-                    .map(view -> platform.ownership().claims(view.snapshot()))
+                    .map(view -> ownership.claims(view.snapshot()))
                     .orElse(Claims.NONE);
             claims.outdated()
                     .forEach(node -> byService

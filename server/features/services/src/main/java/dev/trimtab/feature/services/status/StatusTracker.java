@@ -2,7 +2,7 @@ package dev.trimtab.feature.services.status;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
-import dev.trimtab.api.platform.Platform;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
@@ -34,7 +34,7 @@ public final class StatusTracker implements Controller {
 
     private static final Duration IDLE = Duration.ofHours(1);
 
-    private final Platform platform;
+    private final Kernel kernel;
     private final Targets targets;
     private final CatalogReader catalogs;
     private final ChangeFeed.Cursor cursor;
@@ -46,9 +46,9 @@ public final class StatusTracker implements Controller {
     private boolean isCurrent;
     private boolean isStopped;
 
-    public StatusTracker(Platform platform, CatalogReader catalogs) {
-        this.platform = platform;
-        this.targets = platform.targets();
+    public StatusTracker(Kernel kernel, CatalogReader catalogs) {
+        this.kernel = kernel;
+        this.targets = kernel.targets();
         this.catalogs = catalogs;
         this.catalog = catalogs.in(targets);
         this.table = new StatusTable(targets);
@@ -150,13 +150,13 @@ public final class StatusTracker implements Controller {
         if (!wasCurrent || !followFeed()) {
             replace(load());
         }
-        table.show(platform.clock().instant());
+        table.show(kernel.clock().instant());
         counts = table.counts();
         isCurrent = true;
     }
 
     private boolean followFeed() throws InterruptedException {
-        long shown = platform.transactions().shown();
+        long shown = kernel.transactions().shown();
         if (!(cursor.next(Duration.ZERO) instanceof ChangeFeed.Batch.Changes(List<Change> changes))) {
             return false;
         }
@@ -178,7 +178,7 @@ public final class StatusTracker implements Controller {
     private boolean hasSameServices() {
         Catalog now = catalogs.in(targets);
         return now.offers().equals(catalog.offers())
-                && catalogs.compile(now, platform.models()::find)
+                && catalogs.compile(now, kernel.models()::find)
                         .compiled()
                         .keySet()
                         .equals(compiled);
@@ -187,7 +187,7 @@ public final class StatusTracker implements Controller {
     private StatusTable load() {
         cursor.moveTo(targets.feed().last());
         catalog = catalogs.in(targets);
-        Templates templates = catalogs.compile(catalog, platform.models()::find);
+        Templates templates = catalogs.compile(catalog, kernel.models()::find);
         compiled = templates.compiled().keySet();
         Map<TargetId, TargetSnapshot> snapshots = Maps.toMap(
                 catalog.byTarget().keySet(),
@@ -206,13 +206,13 @@ public final class StatusTracker implements Controller {
         }
         snapshots.forEach((target, snapshot) -> fresh.add(
                 snapshot,
-                platform.transactions().claims().of(snapshot),
-                new BackendSync(targets, platform.store(), target)));
+                kernel.transactions().claims().of(snapshot),
+                new BackendSync(targets, kernel.store(), target)));
         return fresh;
     }
 
     private void replace(StatusTable next) {
-        table.withdraw(next, platform.clock().instant());
+        table.withdraw(next, kernel.clock().instant());
         table = next;
     }
 

@@ -15,6 +15,7 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.feature.services.catalog.CatalogReader;
 import dev.trimtab.feature.services.render.ServiceRenderer;
@@ -47,10 +48,8 @@ final class Sandbox implements AutoCloseable {
                 authorizer,
                 Clock.systemUTC(),
                 TransactionSettings.DEFAULT.withCommitTimeout(Duration.ofMinutes(5)));
-        transactions
-                .claims()
-                .renderWith(
-                        new ServiceRenderer(new CatalogReader(models.system().model()), models, authorizer, store));
+        transactions.extend(CommitPorts.of(
+                new ServiceRenderer(new CatalogReader(models.system().model()), models, authorizer, store)));
     }
 
     /** Makes the world before a test's input, with the templates by the names of their services. */

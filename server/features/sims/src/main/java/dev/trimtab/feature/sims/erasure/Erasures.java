@@ -2,6 +2,7 @@ package dev.trimtab.feature.sims.erasure;
 
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.access.ownership.SecretFlows;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -73,17 +74,17 @@ public final class Erasures {
             List<Long> transactions, List<String> drafts, List<Long> unread, List<String> copies, boolean isShared) {}
 
     public Erasures(
-            ConfigStore store,
-            ChangeRequests.Services services,
+            Kernel kernel,
+            ChangeSets changeSets,
             ChangeRequests changeRequests,
             Ownership ownership,
             SecretHolder holder) {
-        this.store = store;
-        this.targets = services.targets();
-        this.models = services.models();
-        this.authorizer = services.authorizer();
-        this.transactions = services.transactions();
-        this.changeSets = services.changeSets();
+        this.store = kernel.store();
+        this.targets = kernel.targets();
+        this.models = kernel.models();
+        this.authorizer = kernel.authorizer();
+        this.transactions = kernel.transactions();
+        this.changeSets = changeSets;
         this.changeRequests = changeRequests;
         this.ownership = ownership;
         this.holder = holder;

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.io.MoreFiles;
 import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Command;
@@ -196,10 +197,14 @@ class ErasureTest {
             var box = dev.trimtab.model.Path.parse("/box[n=1]");
             commit(new Operation.Delete(SAFE, box));
             var sets = new ChangeSets(store, service, new ReadService(targets, ALL), Clock.systemUTC());
-            var services = new ChangeRequests.Services(store, targets, models, ALL, service, sets, Clock.systemUTC());
-            var ownership =
-                    new Ownership(store, service.claims(), new ReadService(targets, ALL), ALL, Clock.systemUTC());
-            assertThat(new Erasures(store, services, new ChangeRequests(services), ownership, holder)
+            var kernel =
+                    new Kernel(store, models, targets, ALL, service, new ReadService(targets, ALL), Clock.systemUTC());
+            assertThat(new Erasures(
+                                    kernel,
+                                    sets,
+                                    new ChangeRequests(kernel, sets),
+                                    new Ownership(kernel, List::of),
+                                    holder)
                             .erase(ADMIN, SAFE, List.of(box), _ -> true)
                             .transactions())
                     .hasSize(2);
