@@ -77,9 +77,65 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- The commands of a feature are in server/features/NAME/cli, and are built here. Maven itself has no pattern for source folders. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>commands-of-the-features</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <property name="features" location="../server/features"/>
+                <property name="providers" value="META-INF/services/dev.trimtab.cli.grammar.FeatureCommands"/>
+                <pathconvert property="main.sources" pathsep=",">
+                  <path location="src/main/java"/>
+                  <dirset dir="${features}" includes="*/cli/src/main/java"/>
+                </pathconvert>
+                <pathconvert property="test.sources" pathsep=",">
+                  <path location="src/test/java"/>
+                  <dirset dir="${features}" includes="*/cli/src/test/java"/>
+                </pathconvert>
+                <concat destfile="${project.build.directory}/providers" fixlastline="true" ignoreempty="false">
+                  <sort>
+                    <fileset dir="${features}" includes="*/cli/src/main/resources/${providers}"/>
+                  </sort>
+                </concat>
+                <!-- Only a list that differs is copied: a newer file would make a new jar, and outdate its cache. -->
+                <copy todir="${project.build.outputDirectory}" overwrite="true">
+                  <fileset dir="${project.build.directory}" includes="providers">
+                    <different targetdir="${project.build.outputDirectory}">
+                      <mergemapper to="${providers}"/>
+                    </different>
+                  </fileset>
+                  <mergemapper to="${providers}"/>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>${main.sources}</compileSourceRoots>
+            </configuration>
+          </execution>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>${test.sources}</compileSourceRoots>
+            </configuration>
+          </execution>
           <!-- picocli's own jar is for Java 5, and the JVM caches nothing so old ahead of time: every command would start a third slower. -->
           <execution>
             <id>generated</id>

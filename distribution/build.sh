@@ -55,7 +55,8 @@ build_module() {
 
 # Builds what the client commands need, which is none of the server's modules.
 build_cli() {
-    local sources=(cli client/src connections documents pom.xml)
+    local sources=(cli client/src connections documents pom.xml) folder
+    for folder in "$home"/server/features/*/cli; do sources+=("${folder#"$home"/}"); done
     if stale "$built" "${sources[@]}" && stale "$cli_built" "${sources[@]}"; then
         with_build_lock compile "$cli_built" -pl cli -am || exit
     fi

@@ -79,6 +79,18 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- A feature's commands are formatted here, and compiled in the module cli. -->
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes combine.children="append">
+              <include>cli/src/*/java/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -18,11 +18,17 @@ modules() {
     done
 }
 
+# The source files of the tests of the module $1. The features' commands belong to the module cli.
+test_sources() {
+    find "$1/src/test/java" -name '*.java'
+    [ "$1" != cli ] || find server/features -path '*/cli/src/test/java/*.java'
+}
+
 # The modules in which a test matches the regular expression $1.
 modules_with() {
     local module
     for module in $(modules); do
-        ! grep -rqE "$1" "$module/src/test/java" || echo "$module"
+        [ -z "$(test_sources "$module" | xargs grep -lE "$1")" ] || echo "$module"
     done
 }
 

@@ -13,7 +13,7 @@ modules_of() {
     name=${name#./}
     for module in $(modules); do
         if is_class "$1"; then
-            [ -z "$(find "$module/src/test/java" -path "*/${class//.//}.java")" ] || echo "$module"
+            [[ $(test_sources "$module") != */"${class//.//}.java"* ]] || echo "$module"
         else
             [[ /$module != */"$name" ]] || echo "$module"
         fi

@@ -1,6 +1,6 @@
 package dev.trimtab.cli;
 
-import java.util.List;
+import dev.trimtab.cli.grammar.Job;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -20,30 +20,12 @@ final class CommandList implements IHelpSectionRenderer {
             Or watch it work first, with simulated backends: trimtab demo
             """;
 
-    /** A heading with its commands. */
-    record Job(String title, List<String> commands) {
-        Job(String title, String commands) {
-            this(title, List.of(commands.split(" ", -1)));
-        }
-    }
-
-    /** Every command that is not hidden is in one. */
-    static final List<Job> JOBS = List.of(
-            new Job("Start", "demo up login logout completion"),
-            new Job("See how things are", "status targets alarms dials watch"),
-            new Job("Read a configuration", "get explain pick"),
-            new Job("Change it", "set delete edit apply diff allocate call sims"),
-            new Job("Review and undo", "transactions compare blame rollback pending requests approvals"),
-            new Job("Connect backends and models", "import drift accounting credentials models migrate"),
-            new Job("Automate", "services rollouts workflows loops"),
-            new Job("Keep it in Git", "export plan git authority seal recover"),
-            new Job("Manage people", "users service-accounts password policy audit"),
-            new Job("Operate the server", "backup restore cluster reset-password sd-core plugin-host"));
-
     @Override
     public String render(Help help) {
         var text = new StringBuilder(FIRST_STEPS);
-        JOBS.forEach(job -> text.append("%n%s:%n%s".formatted(job.title(), table(help, job))));
+        for (Job job : Job.values()) {
+            text.append("%n%s:%n%s".formatted(job.title(), table(help, job)));
+        }
         return text.toString();
     }
 
@@ -58,7 +40,7 @@ final class CommandList implements IHelpSectionRenderer {
                 new Help.Column(NAME_COLUMN, 2, Help.Column.Overflow.SPAN),
                 new Help.Column(help.commandSpec().usageMessage().width() - NAME_COLUMN, 0, Help.Column.Overflow.WRAP));
         table.indentWrappedLines = 0;
-        job.commands().stream()
+        Catalog.namesOf(job).stream()
                 .map(help.commandSpec().subcommands()::get)
                 .filter(Objects::nonNull)
                 .map(CommandLine::getCommandSpec)

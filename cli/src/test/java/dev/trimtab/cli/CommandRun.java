@@ -15,28 +15,28 @@ import picocli.CommandLine.Help.Ansi;
  * @param out standard output
  * @param err standard error
  */
-record CommandRun(int code, String out, String err) {
+public record CommandRun(int code, String out, String err) {
 
     /** Where command lines are run: with a session file of their own. */
-    record Place(Path session, String input, Ansi ansi, String editor) {
-        Place(Path folder) {
+    public record Place(Path session, String input, Ansi ansi, String editor) {
+        public Place(Path folder) {
             this(folder.resolve("session.json"), "", Ansi.OFF, "false");
         }
 
-        Place withInput(String text) {
+        public Place withInput(String text) {
             return new Place(session, text, ansi, editor);
         }
 
-        Place withColours() {
+        public Place withColours() {
             return new Place(session, input, Ansi.ON, editor);
         }
 
         /** @param command changes the file whose name comes after it */
-        Place withEditor(String command) {
+        public Place withEditor(String command) {
             return new Place(session, input, ansi, command);
         }
 
-        CommandRun run(String... words) {
+        public CommandRun run(String... words) {
             var out = new StringWriter();
             var err = new StringWriter();
             var terminal = new Terminal(

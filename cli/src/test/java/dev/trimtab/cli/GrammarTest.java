@@ -3,6 +3,7 @@ package dev.trimtab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.NamedArguments;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,6 @@ class GrammarTest {
                 .answer("GET /api/v1/service-accounts/ci", 200, "{\"tokens\": [{\"name\": \"nightly\"}]}")
                 .answer("GET /api/v1/models", 200, """
                     {"models": [{"name": "a", "version": "1.0.0"}, {"name": "b", "version": "2.0.0"}]}""")
-                .answer("GET /api/v1/targets/edge/data?depth=1&path=%2Fdeployment", 200, "[{\"name\": \"web\"}]")
                 .answer("GET /api/v1/workflow-instances/hello", 404, "{\"detail\": \"no such instance\"}")
                 .answer("GET /api/v1/workflows/hello", 200, "{\"title\": \"Says hello\"}")
                 .answer("GET /api/v1/cluster", 200, "{\"nodes\": [{\"name\": \"node-1\"}]}")
@@ -91,12 +91,11 @@ class GrammarTest {
 
     @Test
     void everyCommandIsUnderOneHeadingOfTheHelp() {
-        assertThat(CommandList.JOBS.stream().flatMap(job -> job.commands().stream()))
-                .as("CommandList.JOBS")
+        assertThat(Stream.of(Job.values()).flatMap(job -> Catalog.namesOf(job).stream()))
                 .containsExactlyInAnyOrderElementsOf(
                         below(ROOT).map(CommandSpec::name).toList());
-        assertThat(CommandList.JOBS)
-                .allSatisfy(job -> assertThat(job.commands()).hasSizeLessThan(9));
+        assertThat(Job.values())
+                .allSatisfy(job -> assertThat(Catalog.namesOf(job)).hasSizeLessThan(9));
         assertThat(new CommandRun.Place(folder).run("--help").out())
                 .containsSubsequence("1. trimtab up", "2. trimtab login", "3. trimtab targets", "Start:", "logout");
     }
@@ -109,7 +108,7 @@ class GrammarTest {
                 .filteredOn(noun -> !NO_NOUNS.contains(noun.name()))
                 .allSatisfy(noun -> {
                     assertThat(noun.subcommands())
-                            .as("%s in Grammar.NOUNS", noun.name())
+                            .as("the noun %s", noun.name())
                             .containsKeys("list", "show");
                     assertThat(noun.names())
                             .anyMatch(name -> name.endsWith("s"))
@@ -156,7 +155,6 @@ class GrammarTest {
                 "pick acme /size --prefix b|pick -tacme /size --prefix b",
                 "import acme --dry-run|import --dry-run --target acme",
                 "migrate --to 2.0.0 a b|migrate -t a -t b --to 2.0.0",
-                "git release acme|repository release -t acme",
                 "targets acme|target show acme",
                 "targets acme|targets -t acme",
                 "targets acme|targets show -t acme",
@@ -165,33 +163,15 @@ class GrammarTest {
                 "transactions 12 --timeline|transaction show 12 --timeline",
                 "transactions 12 --timeline|transactions --timeline show 12",
                 "transactions --by ann|transactions list --by ann",
-                "alarms -t acme --shelved|alarm list -t acme --shelved",
-                "alarms -t acme --shelved|alarms -t acme --shelved list",
-                "dials -t acme|dial list -t acme",
-                "dials -t acme /site|dials show -t acme /site",
-                "rollout status web|rollouts show web",
                 "pending|pending-commits list",
                 "approvals|approval list",
             })
-    void bothSpellingsSendTheSameRequest(String one, String other) {
-        run(one);
-        List<String> first = List.copyOf(server.lines());
-        run(other);
-
-        assertThat(first).isNotEmpty();
-        assertThat(server.lines().stream().skip(first.size())).containsExactlyElementsOf(first);
+    void bothSpellingsSendTheSameRequest(String one, String other) throws IOException {
+        Spellings.assertSameRequests(folder, one, other);
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "dials",
-        "drift -t",
-        "drift -t --correct",
-        "drift a -t b",
-        "targets show",
-        "targets list acme",
-        "user show bob"
-    })
+    @CsvSource({"drift -t", "drift -t --correct", "drift a -t b", "targets show", "targets list acme", "user show bob"})
     void wrongUseIsRefused(String line) {
         assertThat(run(line).code()).isEqualTo(2);
     }
@@ -217,11 +197,9 @@ class GrammarTest {
                 "users add bob --groups o|ops",
                 "service-accounts revoke ci n|nightly",
                 "'models show b '|2.0.0",
-                "rollout start -t edge w|web",
                 "import x --model b|b/2.0.0",
                 "cluster remove n|node-1",
                 "demo --stage ph|phone",
-                "repo|repositories",
                 "targets l|list",
             })
     void namesComeFromTheServer(String line, String candidates) {
@@ -253,6 +231,6 @@ class GrammarTest {
     }
 
     private CommandRun run(String line) {
-        return new CommandRun.Place(folder).run((line + " --server " + server.url()).split(" ", -1));
+        return server.run(folder, line);
     }
 }

@@ -31,7 +31,6 @@ class ListAndShowTest {
 
     @ParameterizedTest
     @CsvSource({
-        "loops, loops, loops, target",
         "approvals, approvals, approvals, targets",
         "requests, change-requests, changeRequests, targets",
         "pending, pending-commits, commits, targets"
@@ -95,6 +94,6 @@ class ListAndShowTest {
     }
 
     private CommandRun run(String line) {
-        return new CommandRun.Place(folder).run((line + " --server " + server.url()).split(" ", -1));
+        return server.run(folder, line);
     }
 }

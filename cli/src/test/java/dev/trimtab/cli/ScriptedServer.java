@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** A real HTTP server with prepared answers; notes what it was asked. */
-final class ScriptedServer implements AutoCloseable {
+public final class ScriptedServer implements AutoCloseable {
     private static final int BROKEN = 0;
 
     private final HttpServer http;
@@ -30,48 +31,53 @@ final class ScriptedServer implements AutoCloseable {
      * @param line method, path and query, as they were sent
      * @param headers names in lower case
      */
-    record Received(String line, Map<String, String> headers, String body) {}
+    public record Received(String line, Map<String, String> headers, String body) {}
 
-    ScriptedServer() throws IOException {
+    public ScriptedServer() throws IOException {
         http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.createContext("/", this::handle);
         http.start();
     }
 
     /** Answers requests for {@code line}, method, path and query, with {@code body}. */
-    ScriptedServer answer(String line, int status, String body) {
+    public ScriptedServer answer(String line, int status, String body) {
         answers.put(line, new Prepared(status, body));
         return this;
     }
 
     /** Answers the first request for {@code line} with {@code body}, before what the others get. */
-    ScriptedServer answerFirst(String line, int status, String body) {
+    public ScriptedServer answerFirst(String line, int status, String body) {
         firstAnswers.put(line, new Prepared(status, body));
         return this;
     }
 
     /** Breaks the connection of requests for {@code line}, without an answer. */
-    void breaks(String line) {
+    public void breaks(String line) {
         answers.put(line, new Prepared(BROKEN, ""));
     }
 
-    String url() {
+    /** Runs a command line against this server, with its session in {@code folder}. No word of it has a blank. */
+    public CommandRun run(Path folder, String line) {
+        return new CommandRun.Place(folder).run((line + " --server " + url()).split(" ", -1));
+    }
+
+    public String url() {
         return "http://127.0.0.1:" + http.getAddress().getPort();
     }
 
-    Received last() {
+    public Received last() {
         return received.getLast();
     }
 
     /** The last request for {@code line}. */
-    Received received(String line) {
+    public Received received(String line) {
         return received.stream()
                 .filter(one -> one.line().equals(line))
                 .reduce((_, last) -> last)
                 .orElseThrow();
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return received.stream().map(Received::line).toList();
     }
 

@@ -3,7 +3,6 @@ package dev.trimtab.cli.config;
 import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
-import dev.trimtab.cli.gitops.SavedPlan;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;

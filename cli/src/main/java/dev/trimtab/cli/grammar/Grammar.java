@@ -1,9 +1,7 @@
 package dev.trimtab.cli.grammar;
 
-import static java.util.Map.entry;
-
+import dev.trimtab.cli.common.Terminal;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,54 +16,23 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  * them when it stands alone or with {@code list}, and shows one with {@code show}.
  */
 public final class Grammar {
-    /** The nouns, each with its other spellings. */
-    private static final Map<String, List<String>> NOUNS = Map.ofEntries(
-            entry("alarms", List.of("alarm")),
-            entry("approvals", List.of("approval")),
-            entry("credentials", List.of("credential")),
-            entry("dials", List.of("dial")),
-            entry("git", List.of("repositories", "repository")),
-            entry("loops", List.of("loop")),
-            entry("models", List.of("model")),
-            entry("pending", List.of("pending-commits", "pending-commit")),
-            entry("requests", List.of("request")),
-            entry("rollouts", List.of("rollout")),
-            entry("service-accounts", List.of("service-account")),
-            entry("services", List.of("service")),
-            entry("sims", List.of("sim")),
-            entry("targets", List.of("target")),
-            entry("transactions", List.of("transaction")),
-            entry("users", List.of("user")),
-            entry("workflows", List.of("workflow")));
 
     private Grammar() {}
 
-    /** The name of the command that a word spells; any other word stays as it is. */
-    public static String nameOf(String word) {
-        return NOUNS.entrySet().stream()
-                .filter(noun -> noun.getValue().contains(word))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(word);
-    }
-
-    /**
-     * Builds a command with all its spellings.
-     *
-     * @param maker makes a new one at each call, as an annotated object, a spec or a command line
-     */
-    public static CommandLine build(String name, Supplier<Object> maker) {
+    /** Builds a command with all its spellings. */
+    public static CommandLine build(TopCommand top, Terminal terminal) {
+        Supplier<Object> maker = () -> top.maker().apply(terminal);
         CommandLine command = commandLine(maker.get());
-        List<String> spellings = NOUNS.get(name);
-        if (spellings != null) {
-            command.getCommandSpec().aliases(spellings.toArray(String[]::new));
+        if (!top.aliases().isEmpty()) {
+            command.getCommandSpec().aliases(top.aliases().toArray(String[]::new));
             if (!command.getSubcommands().containsKey("list")) {
                 command.addSubcommand(list(bare(maker)));
             }
             if (!command.getSubcommands().containsKey("show")) {
                 command.addSubcommand(show(bare(maker)));
             }
-        } else if (name.equals("audit")) { // a log: it has no plural, and its events have no names to show them by
+        } else if (top.name()
+                .equals("audit")) { // a log: it has no plural, and its events have no names to show them by
             command.addSubcommand(list(bare(maker)));
         }
         addTargetFlags(command);

@@ -2,6 +2,7 @@ package dev.trimtab.cli.grammar;
 
 import static java.util.Map.entry;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,23 +19,16 @@ public final class NamedArguments {
             of("MODEL", Names.MODELS),
             of("USER", Names.USERS),
             of("GROUP", Names.GROUPS),
-            of("ALARM", Names.ALARMS),
-            of("LOOP", Names.LOOPS),
             of("MEMBER", Names.MEMBERS),
-            of("ROLLOUT", Names.ROLLOUTS),
-            of("DEPLOYMENT", Names.DEPLOYMENTS),
             of("ACCOUNT", Names.SERVICE_ACCOUNTS),
             of("--backend", Names.BACKENDS),
             of("--by", Names.USERS, Names.SERVICE_ACCOUNTS),
             of("--credentials", Names.CREDENTIALS),
             of("--groups", Names.GROUPS),
             of("--workflow", Names.WORKFLOWS),
-            of("alarms unshelve ALARM", Names.SHELVED_ALARMS),
             of("approvals REQUEST", Names.APPROVALS),
             of("credentials NAME", Names.CREDENTIALS),
-            of("git NAME", Names.REPOSITORIES),
             of("import --model", Names.MODEL_IDS),
-            of("loops ID", Names.REQUESTS),
             of("migrate --to", Names.MODEL_VERSIONS),
             of("models VERSION", Names.MODEL_VERSIONS),
             of("models add --name", Names.MODELS),
@@ -43,17 +37,10 @@ public final class NamedArguments {
             of("policy --user", Names.USERS, Names.SERVICE_ACCOUNTS),
             of("requests REQUEST", Names.REQUESTS),
             of("rollback N", Names.TRANSACTIONS),
-            of("rollouts VERSION", Names.BUNDLE_VERSIONS),
             of("service-accounts NAME", Names.SERVICE_ACCOUNTS),
             of("service-accounts add NAME"),
             of("service-accounts token NAME"),
             of("service-accounts revoke NAME", Names.TOKENS),
-            of("services NAME", Names.SERVICES),
-            of("services --enterprise", Names.TARGETS),
-            of("services --shared-target", Names.TARGETS),
-            of("sims CARD", Names.SIM_CARDS),
-            of("sims GROUP", Names.DEVICE_GROUPS),
-            of("sims SITE", Names.SITES),
             of("transactions N", Names.TRANSACTIONS),
             of("users NAME", Names.USERS),
             of("users add NAME"),
@@ -71,9 +58,11 @@ public final class NamedArguments {
     public static List<Names> of(CommandSpec command, ArgSpec argument) {
         String whole = command.qualifiedName().replaceFirst("^\\S+ ?", "");
         String last = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+        Map<String, List<Names>> kinds = new HashMap<>(KINDS);
+        FeatureCommands.all().forEach(feature -> kinds.putAll(feature.names()));
         return Stream.of(whole + " ", whole.split(" ", -1)[0] + " ", "")
                 .flatMap(words -> Stream.of(words + last, words + argument.paramLabel()))
-                .map(KINDS::get)
+                .map(kinds::get)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(List.of());

@@ -13,41 +13,32 @@ import java.util.stream.Stream;
  *
  * <p>In a URL, <code>{target}</code> stands for the command's target and <code>{first}</code> for its first argument.
  */
-public enum Names {
-    ALARMS("/api/v1/alarms", "alarms/id"),
-    SHELVED_ALARMS("/api/v1/alarms?shelved=true", "alarms/id"),
-    APPROVALS("/api/v1/approvals", "approvals/id"),
-    BACKENDS("/api/v1/targets/system/data?path=/system/targets/target[name={target}]/backend", "name"),
-    BUNDLE_VERSIONS("/api/v1/targets/{target}/pick-list?path=/deployment[name={first}]/version", "values/value"),
-    CREDENTIALS("/api/v1/targets/system/data?path=/system/credentials", "credential/name"),
-    DEPLOYMENTS("/api/v1/targets/{target}/data?path=/deployment&depth=1", "name"),
-    DEVICE_GROUPS("/api/v1/targets/{target}/data?path=/site&fields=device-group", "device-group/device-group-id"),
-    GROUPS("/api/v1/users", "users/groups"),
-    INSTANCES("/api/v1/workflow-instances", "instances/id"),
-    LOOPS("/api/v1/loops", "loops/name"),
-    MEMBERS("/api/v1/cluster", "nodes/name"),
-    MODELS("/api/v1/models", "models/name"),
-    MODEL_IDS("/api/v1/models", "models/name"),
-    MODEL_VERSIONS("/api/v1/models", "models/version"),
-    PENDING_COMMITS("/api/v1/pending-commits", "commits/id"),
-    REPOSITORIES("/api/v1/repositories", "repositories/name"),
-    REQUESTS("/api/v1/change-requests", "changeRequests/id"),
-    ROLLOUTS("/api/v1/rollouts", "rollouts/deployment"),
-    SERVICES("/api/v1/services", "services/name"),
-    SERVICE_ACCOUNTS("/api/v1/service-accounts", "serviceAccounts/name"),
-    SIM_CARDS("/api/v1/targets/{target}/data?path=/site&fields=sim-card", "sim-card/sim-id"),
-    SITES("/api/v1/targets/{target}/data?path=/site&depth=1", "site-id"),
-    TARGETS("/api/v1/targets", "targets/name"),
-    TOKENS("/api/v1/service-accounts/{first}", "tokens/name"),
-    TRANSACTIONS("/api/v1/transactions", "transactions/transaction"),
-    USERS("/api/v1/users", "users/name"),
-    WORKFLOWS("/api/v1/workflows", "workflows/name");
+public final class Names {
+    public static final Names APPROVALS = new Names("/api/v1/approvals", "approvals/id");
+    public static final Names BACKENDS =
+            new Names("/api/v1/targets/system/data?path=/system/targets/target[name={target}]/backend", "name");
+    public static final Names CREDENTIALS =
+            new Names("/api/v1/targets/system/data?path=/system/credentials", "credential/name");
+    public static final Names GROUPS = new Names("/api/v1/users", "users/groups");
+    public static final Names INSTANCES = new Names("/api/v1/workflow-instances", "instances/id");
+    public static final Names MEMBERS = new Names("/api/v1/cluster", "nodes/name");
+    public static final Names MODELS = new Names("/api/v1/models", "models/name");
+    public static final Names MODEL_IDS = new Names("/api/v1/models", "models/name");
+    public static final Names MODEL_VERSIONS = new Names("/api/v1/models", "models/version");
+    public static final Names PENDING_COMMITS = new Names("/api/v1/pending-commits", "commits/id");
+    public static final Names REQUESTS = new Names("/api/v1/change-requests", "changeRequests/id");
+    public static final Names SERVICE_ACCOUNTS = new Names("/api/v1/service-accounts", "serviceAccounts/name");
+    public static final Names TARGETS = new Names("/api/v1/targets", "targets/name");
+    public static final Names TOKENS = new Names("/api/v1/service-accounts/{first}", "tokens/name");
+    public static final Names TRANSACTIONS = new Names("/api/v1/transactions", "transactions/transaction");
+    public static final Names USERS = new Names("/api/v1/users", "users/name");
+    public static final Names WORKFLOWS = new Names("/api/v1/workflows", "workflows/name");
 
     private final String url;
     private final String members;
 
     /** @param members lead from the answer to the names, through any lists */
-    Names(String url, String members) {
+    public Names(String url, String members) {
         this.url = url;
         this.members = members;
     }

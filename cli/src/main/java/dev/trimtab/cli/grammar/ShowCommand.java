@@ -7,11 +7,11 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Outline;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,14 +27,15 @@ public final class ShowCommand implements Callable<Integer> {
     @Mixin
     private final OutputOptions output;
 
-    private final Names names;
+    private final BiFunction<ApiClient, String, List<JsonNode>> finder;
     private final String thing;
     private final PositionalParamSpec name;
 
-    private ShowCommand(Terminal terminal, Names names, String thing, String label) {
+    private ShowCommand(
+            Terminal terminal, BiFunction<ApiClient, String, List<JsonNode>> finder, String thing, String label) {
         this.server = new ServerOptions(terminal);
         this.output = new OutputOptions(terminal);
-        this.names = names;
+        this.finder = finder;
         this.thing = thing;
         this.name = PositionalParamSpec.builder()
                 .index("0")
@@ -53,7 +54,12 @@ public final class ShowCommand implements Callable<Integer> {
      * @param label of the argument in the help
      */
     public static CommandLine of(Terminal terminal, Names names, String thing, String label) {
-        var command = new ShowCommand(terminal, names, thing, label);
+        return of(terminal, names::find, thing, label);
+    }
+
+    public static CommandLine of(
+            Terminal terminal, BiFunction<ApiClient, String, List<JsonNode>> finder, String thing, String label) {
+        var command = new ShowCommand(terminal, finder, thing, label);
         CommandSpec spec = CommandSpec.forAnnotatedObject(command).addPositional(command.name);
         spec.usageMessage().description("Shows one " + thing + ".");
         return new CommandLine(spec);
@@ -63,11 +69,7 @@ public final class ShowCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         String wanted = name.getValue();
         try (ApiClient api = server.connect()) {
-            // The list of alarms has only the first ones, and none that is shelved or beneath another.
-            List<JsonNode> found = names == Names.ALARMS
-                    ? List.of(api.send(ApiRequest.get("/api/v1/alarms/" + ApiRequest.encode(wanted)))
-                            .body())
-                    : names.find(api, wanted);
+            List<JsonNode> found = finder.apply(api, wanted);
             if (found.isEmpty()) {
                 throw new WrongInputException("there is no " + thing + " '" + wanted + "', or you may not see it");
             }

@@ -1,29 +1,31 @@
 package dev.trimtab.cli.local;
 
-import java.util.LinkedHashMap;
+import dev.trimtab.cli.grammar.Job;
+import dev.trimtab.cli.grammar.TopCommand;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 
-/** The commands of this package, as picocli takes them. */
+/** The commands of this package. */
 public final class LocalCommands {
     private LocalCommands() {}
 
-    /** Each command by its name. */
-    public static Map<String, Supplier<Object>> all() {
-        Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-        commands.put("demo", DemoCommand::new);
-        commands.put("up", UpCommand::new);
-        commands.put("cluster", ClusterCommand::new);
-        commands.put("restore", RestoreCommand::new);
-        commands.put("reset-password", ResetPasswordCommand::new);
-        commands.put(
-                "sd-core", () -> ForwardingCommand.of("sd-core", "Runs the adapter for SD-Core.", Program.SD_CORE));
-        commands.put(
-                "plugin-host",
-                () -> ForwardingCommand.of(
-                        "plugin-host", "Runs the code of a model in a process of its own.", Program.PLUGIN_HOST));
-        return commands;
+    public static List<TopCommand> all() {
+        return List.of(
+                Job.START.command(1, "demo", _ -> new DemoCommand()),
+                Job.START.command(2, "up", _ -> new UpCommand()),
+                Job.OPERATE.command(2, "restore", _ -> new RestoreCommand()),
+                Job.OPERATE.command(3, "cluster", _ -> new ClusterCommand()),
+                Job.OPERATE.command(4, "reset-password", _ -> new ResetPasswordCommand()),
+                Job.OPERATE.command(
+                        5,
+                        "sd-core",
+                        _ -> ForwardingCommand.of("sd-core", "Runs the adapter for SD-Core.", Program.SD_CORE)),
+                Job.OPERATE.command(
+                        6,
+                        "plugin-host",
+                        _ -> ForwardingCommand.of(
+                                "plugin-host",
+                                "Runs the code of a model in a process of its own.",
+                                Program.PLUGIN_HOST)));
     }
 
     /** {@code models compare}. */
@@ -33,11 +35,6 @@ public final class LocalCommands {
                 "Says what a new version of a model breaks; needs no server.",
                 Program.MODEL_TOOLS,
                 "compare");
-    }
-
-    /** {@code services test}. */
-    public static Object testService() {
-        return new ServicesTestCommand();
     }
 
     /** Prints the versions of the server's program and of what comes with it. */

@@ -5,22 +5,15 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 
 /** A program of the distribution. It prints to the process's own streams, and ends the process itself when it fails. */
-enum Program {
-    SERVER("dev.trimtab.app.Main"),
-    SERVICE_TESTS("dev.trimtab.app.ServiceTestMain"),
-    DEMO("dev.trimtab.fixtures.demo.DemoMain"),
-    SD_CORE("dev.trimtab.adapter.sdcore.SdCoreAdapter"),
-    PLUGIN_HOST("dev.trimtab.pluginhost.PluginHost"),
-    MODEL_TOOLS("dev.trimtab.modeltools.Main");
-
-    private final String mainClass;
-
-    Program(String mainClass) {
-        this.mainClass = mainClass;
-    }
+public record Program(String mainClass) {
+    static final Program SERVER = new Program("dev.trimtab.app.Main");
+    static final Program DEMO = new Program("dev.trimtab.fixtures.demo.DemoMain");
+    static final Program SD_CORE = new Program("dev.trimtab.adapter.sdcore.SdCoreAdapter");
+    static final Program PLUGIN_HOST = new Program("dev.trimtab.pluginhost.PluginHost");
+    static final Program MODEL_TOOLS = new Program("dev.trimtab.modeltools.Main");
 
     /** Runs its main method in this process. */
-    void run(List<String> arguments) throws Exception {
+    public void run(List<String> arguments) throws Exception {
         Class<?> main;
         try {
             main = Class.forName(mainClass);

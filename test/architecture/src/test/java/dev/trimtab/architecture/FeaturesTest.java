@@ -54,6 +54,19 @@ class FeaturesTest {
             .dependOnClassesThat()
             .resideInAPackage("dev.trimtab.feature..");
 
+    /** They are compiled in one module, so Maven does not keep them apart. */
+    @ArchTest
+    static final ArchRule COMMANDS_OF_FEATURES_DO_NOT_KNOW_EACH_OTHER =
+            slices().matching("dev.trimtab.cli.feature.(*)..").should().notDependOnEachOther();
+
+    @ArchTest
+    static final ArchRule COMMAND_LINE_KNOWS_NO_FEATURE = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.trimtab.cli.feature..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.trimtab.cli.feature..");
+
     @ArchTest
     static final ArchRule GENERIC_CODE_USES_NO_PLUGIN_OF_A_MODEL = noClasses()
             .that()

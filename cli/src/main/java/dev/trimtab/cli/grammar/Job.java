@@ -1,0 +1,38 @@
+package dev.trimtab.cli.grammar;
+
+import dev.trimtab.cli.common.Terminal;
+import java.util.List;
+import java.util.function.Function;
+
+/** The headings of {@code trimtab --help} and of the reference, in their order. */
+public enum Job {
+    START("Start"),
+    SEE("See how things are"),
+    READ("Read a configuration"),
+    CHANGE("Change it"),
+    REVIEW("Review and undo"),
+    CONNECT("Connect backends and models"),
+    AUTOMATE("Automate"),
+    GIT("Keep it in Git"),
+    PEOPLE("Manage people"),
+    OPERATE("Operate the server");
+
+    private final String title;
+
+    Job(String title) {
+        this.title = title;
+    }
+
+    public String title() {
+        return title;
+    }
+
+    /**
+     * A command under this heading.
+     *
+     * @param rank its position there, from 1
+     */
+    public TopCommand command(int rank, String name, Function<Terminal, Object> maker) {
+        return new TopCommand(name, List.of(), this, rank, maker);
+    }
+}

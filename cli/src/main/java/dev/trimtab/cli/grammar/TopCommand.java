@@ -1,0 +1,31 @@
+package dev.trimtab.cli.grammar;
+
+import dev.trimtab.cli.common.Terminal;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command that follows {@code trimtab}, before it is built.
+ *
+ * @param aliases the other spellings of a noun; empty for any other command
+ * @param job its heading in the help; null if it is hidden
+ * @param rank its position under that heading
+ * @param maker makes a new instance at each call, as an annotated object, a spec or a command line
+ */
+public record TopCommand(
+        String name, List<String> aliases, @Nullable Job job, int rank, Function<Terminal, Object> maker) {
+
+    public static TopCommand hidden(String name, Function<Terminal, Object> maker) {
+        return new TopCommand(name, List.of(), null, 0, maker);
+    }
+
+    /** Makes it a noun with these other spellings; see {@link Grammar}. */
+    public TopCommand noun(String... spellings) {
+        return new TopCommand(name, List.of(spellings), job, rank, maker);
+    }
+
+    public boolean isCalled(String word) {
+        return name.equals(word) || aliases.contains(word);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.trimtab.cli.feature.gitops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.client.WrongInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Writes an export into a folder, which has one folder of files for each target. */
+final class ConfigFolder {
+    private final Path folder;
+
+    ConfigFolder(Path folder) {
+        this.folder = folder;
+    }
+
+    /**
+     * Writes files, deletes those that are gone, and gives the number of files that changed.
+     *
+     * @param old the texts of its {@link FolderListing}
+     */
+    int write(JsonNode files, Set<String> gone, JsonNode old) throws IOException {
+        int changed = 0;
+        for (String name : gone.stream().filter(old::has).toList()) {
+            Files.delete(folder.resolve(name));
+            changed++;
+        }
+        Map<String, Path> written = new HashMap<>();
+        for (Map.Entry<String, JsonNode> entry : files.properties()) {
+            Path file = folder.resolve(entry.getKey());
+            if (!entry.getKey().matches("[a-z0-9][a-z0-9.-]*(/[\\w%,+][\\w%,+.-]*)+")) {
+                throw new WrongInputException("the server names a file outside the folder: " + entry.getKey());
+            }
+            Path twin = written.put(entry.getKey().toLowerCase(Locale.ROOT), file);
+            if (twin != null && Files.exists(file) && Files.isSameFile(twin, file)) {
+                throw new WrongInputException(twin + " and " + file
+                        + " are one file here: export to a file system that tells capitals from small letters");
+            }
+            if (!entry.getValue().equals(old.get(entry.getKey()))) {
+                Files.createDirectories(file.getParent());
+                Files.writeString(file, entry.getValue().asText());
+                changed++;
+            }
+        }
+        return changed;
+    }
+}

@@ -1,0 +1,5 @@
+/** The command {@code loops}. */
+@NullMarked
+package dev.trimtab.cli.feature.loops;
+
+import org.jspecify.annotations.NullMarked;

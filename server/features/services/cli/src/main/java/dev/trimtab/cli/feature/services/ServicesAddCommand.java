@@ -1,0 +1,198 @@
+package dev.trimtab.cli.feature.services;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.cli.common.ChangeOptions;
+import dev.trimtab.cli.common.ChangeOutput;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.model.YangFiles;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.Answer;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Problem;
+import dev.trimtab.client.RefusedException;
+import dev.trimtab.client.WrongInputException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code services add FOLDER... --role ROLE}. */
+@Command(
+        name = "add",
+        description = {
+            "Adds a service, or a new version of it, from its YANG files and template.yaml.",
+            "A new version keeps the settings that you leave out. --dry-run previews it on all instances."
+        },
+        footer = {"", "Example: trimtab services add guest-net/ --role operator --shared-target core"})
+final class ServicesAddCommand implements Callable<Integer> {
+    private static final Duration RENDER_MAX = Duration.ofMinutes(5);
+
+    @Parameters(
+            paramLabel = "FOLDER",
+            arity = "1..*",
+            description = "its name is that of the service; several are added in one transaction")
+    private List<Path> folders = List.of();
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            completionCandidates = BuiltInRoles.class,
+            description = "the template reads and writes only what this role may; a new service needs it")
+    private @Nullable String role;
+
+    @Option(
+            names = "--shared-target",
+            paramLabel = "NAME",
+            description = "a target that the instances of every enterprise may use")
+    private List<String> sharedTargets = List.of();
+
+    @Option(
+            names = "--shared-label",
+            paramLabel = "KEY=VALUE",
+            description = "the same for the targets with this label")
+    private List<String> sharedLabels = List.of();
+
+    @Option(names = "--allow-loss", description = "lets a new version of the model drop values that instances have")
+    private boolean allowsLoss;
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Mixin
+    private final ChangeOptions options = new ChangeOptions();
+
+    @Mixin
+    private final ChangeOutput output;
+
+    /** Those that may write. */
+    static final class BuiltInRoles implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return List.of("administrator", "enterprise-administrator", "operator")
+                    .iterator();
+        }
+    }
+
+    ServicesAddCommand(Terminal terminal) {
+        server = new ServerOptions(terminal);
+        output = new ChangeOutput(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        List<ServiceFolder> services = readFolders();
+        try (ApiClient api = server.connect()) {
+            ServiceList present = ServiceList.read(api);
+            var change = new SystemChange();
+            boolean migrates = false;
+            for (ServiceFolder service : services) {
+                add(change, service, present.find(service.name()));
+                migrates |= !migrated(service, present.find(service.name())).isEmpty();
+            }
+            ApiRequest request = change.request().longerBy(RENDER_MAX);
+            if (!options.dryRun() && !allowsLoss && migrates) {
+                refuseLoss(api.send(request.query("dry-run", "true")).body());
+            }
+            if (!options.dryRun() || !output.forPeople()) {
+                return output.make(api, request, options);
+            }
+            Answer preview = api.send(options.apply(request));
+            preview.body()
+                    .path("targets")
+                    .valueStream()
+                    .filter(target -> target.path("target").asText().equals("system"))
+                    .forEach(ServicesAddCommand::shortenFiles);
+            return output.print(preview, options);
+        } catch (RefusedException e) {
+            services.forEach(service -> reportTemplateFault(service, e));
+            throw e;
+        }
+    }
+
+    private List<ServiceFolder> readFolders() throws IOException {
+        Map<String, ServiceFolder> services = new LinkedHashMap<>();
+        for (Path folder : folders) {
+            ServiceFolder service = ServiceFolder.read(folder);
+            if (services.put(service.name(), service) != null) {
+                throw new WrongInputException("two folders have the name " + service.name());
+            }
+        }
+        return List.copyOf(services.values());
+    }
+
+    private static void reportTemplateFault(ServiceFolder service, RefusedException refusal) {
+        for (Problem.Violation violation : refusal.problem().violations()) {
+            if (violation.path().equals(SystemChange.entry("service", service.name()) + "/template")) {
+                throw new WrongInputException(service.file() + ", " + violation.message(), refusal);
+            }
+        }
+    }
+
+    private void add(SystemChange change, ServiceFolder service, Optional<JsonNode> present) throws IOException {
+        if (!service.yang().isEmpty()) {
+            change.add("replace", SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]")
+                    .put("title", service.model())
+                    .setAll(new YangFiles(service.yang()).entry(Set.of()));
+        }
+        ObjectNode definition = change.add("update", SystemChange.entry("service", service.name()))
+                .put("template", service.template());
+        if (role != null) {
+            definition.put("role", role);
+        } else if (present.isEmpty()) {
+            throw new WrongInputException("a new service needs --role, such as --role operator");
+        }
+        sharedTargets.forEach(
+                target -> definition.withArrayProperty("shared-target").add(target));
+        sharedLabels.forEach(
+                label -> definition.withArrayProperty("shared-label").add(label));
+        migrated(service, present)
+                .forEach(target -> change.add("update", SystemChange.entry("target", target))
+                        .put("version", service.version()));
+    }
+
+    /** The targets whose instances get another version of the model. */
+    private static List<String> migrated(ServiceFolder service, Optional<JsonNode> present) {
+        return present.filter(old -> old.path("model").asText().equals(service.model())
+                        && !old.path("version").asText().equals(service.version()))
+                .map(ServiceList::targets)
+                .orElse(List.of());
+    }
+
+    private static void refuseLoss(JsonNode preview) {
+        for (JsonNode target : preview.path("targets")) {
+            for (JsonNode note : target.path("migrated").path("notes")) {
+                if (!note.has("to")) {
+                    throw new WrongInputException("the new model loses values of instances, such as "
+                            + Plain.of(note.path("from")) + " of target " + Plain.of(target.path("target"))
+                            + "; --dry-run lists them, and --allow-loss accepts that");
+                }
+            }
+        }
+    }
+
+    /** The text of the files would bury what happens to the instances. */
+    private static void shortenFiles(JsonNode node) {
+        for (Map.Entry<String, JsonNode> member : node.properties()) {
+            long lines = member.getValue().asText().lines().count();
+            if (lines > 1) {
+                member.setValue(TextNode.valueOf("(" + lines + " lines)"));
+            }
+        }
+        node.forEach(ServicesAddCommand::shortenFiles);
+    }
+}

@@ -1,0 +1,104 @@
+package dev.trimtab.cli.feature.services;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.ChangeOptions;
+import dev.trimtab.cli.common.ChangeOutput;
+import dev.trimtab.cli.common.ServerOptions;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.WrongInputException;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code services offer NAME --enterprise ENTERPRISE}. */
+@Command(
+        name = "offer",
+        description = {
+            "Offers a service to an enterprise.",
+            "Adds the target ENTERPRISE-MODEL for its instances, and a binding of the role operator on it."
+        },
+        footer = {"", "Example: trimtab services offer guest-net --enterprise acme --label vlans=800..899"})
+final class ServicesOfferCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "NAME", description = "the service")
+    private String name = "";
+
+    @Option(
+            names = "--enterprise",
+            required = true,
+            paramLabel = "ENTERPRISE",
+            description = "whose targets the instances may use")
+    private String enterprise = "";
+
+    @Option(
+            names = "--label",
+            paramLabel = "KEY=VALUE",
+            description = "a label of the new target, which the template can read")
+    private Map<String, String> labels = new LinkedHashMap<>();
+
+    @Option(names = "--user", paramLabel = "USER", description = "who may change the instances")
+    private List<String> users = List.of();
+
+    @Option(
+            names = "--group",
+            paramLabel = "GROUP",
+            description = "the same for a group; without both, the enterprise's administrators and operators")
+    private List<String> groups = List.of();
+
+    @Mixin
+    private final ServerOptions server;
+
+    @Mixin
+    private final ChangeOptions options = new ChangeOptions();
+
+    @Mixin
+    private final ChangeOutput output;
+
+    ServicesOfferCommand(Terminal terminal) {
+        server = new ServerOptions(terminal);
+        output = new ChangeOutput(terminal);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (labels.containsKey("enterprise")) {
+            throw new WrongInputException("--enterprise sets the label 'enterprise'");
+        }
+        try (ApiClient api = server.connect()) {
+            return output.make(api, change(ServiceList.read(api).require(name)).request(), options);
+        }
+    }
+
+    /** A new offer must not take over a target or a binding that happens to have its name. */
+    private SystemChange change(JsonNode service) {
+        String model = service.path("model").asText();
+        String target = enterprise + "-" + model;
+        boolean isNew = !ServiceList.targets(service).contains(target);
+        String operation = isNew ? "create" : "update";
+        var change = new SystemChange();
+        ArrayNode all = change.add(operation, SystemChange.entry("target", target))
+                .put("model", model)
+                .put("version", service.path("version").asText())
+                .putArray("label");
+        all.addObject().put("name", "enterprise").put("value", enterprise);
+        labels.forEach((key, value) -> all.addObject().put("name", key).put("value", value));
+        boolean namesPeople = !users.isEmpty() || !groups.isEmpty();
+        if (isNew || namesPeople) {
+            ObjectNode binding =
+                    change.add(operation, SystemChange.entry("binding", target)).put("role", "operator");
+            binding.putArray("target").add(target);
+            users.forEach(user -> binding.withArrayProperty("user").add(user));
+            (namesPeople ? groups : List.of("enterprise-administrator@" + enterprise, "operator@" + enterprise))
+                    .forEach(group -> binding.withArrayProperty("group").add(group));
+        }
+        return change;
+    }
+}

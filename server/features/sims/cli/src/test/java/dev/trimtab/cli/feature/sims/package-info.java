@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.cli.feature.sims;
+
+import org.jspecify.annotations.NullMarked;

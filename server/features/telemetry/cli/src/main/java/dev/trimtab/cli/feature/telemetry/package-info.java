@@ -1,0 +1,5 @@
+/** The command {@code dials}. */
+@NullMarked
+package dev.trimtab.cli.feature.telemetry;
+
+import org.jspecify.annotations.NullMarked;
