@@ -19,6 +19,7 @@
     <module>test/support</module>
     <module>model-plugins/model-api</module>
     <module>documents</module>
+    <module>contract</module>
     <module>connections</module>
     <module>proto</module>
     <module>model-plugins/plugin-host</module>
@@ -382,6 +383,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-connections</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-contract</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -53,10 +53,10 @@ build_module() {
     ! stale "$built" . || with_build_lock compile_if_stale "$mark" -pl "$1" -am || exit
 }
 
-# Builds what the client commands need, which is none of the server's modules.
+# Builds what the client commands need, which is none of the server's modules, only their fragments of the API.
 build_cli() {
-    local sources=(cli client/src connections documents pom.xml) folder
-    for folder in "$home"/server/features/*/cli; do sources+=("${folder#"$home"/}"); done
+    local sources=(cli client/src connections contract documents pom.xml api-gen/src/main/resources/openapi) folder
+    for folder in "$home"/server/features/*/cli "$home"/server/{api,app,features/*}/src/main/openapi; do sources+=("${folder#"$home"/}"); done
     if stale "$built" "${sources[@]}" && stale "$cli_built" "${sources[@]}"; then
         with_build_lock compile "$cli_built" -pl cli -am || exit
     fi

@@ -1,0 +1,114 @@
+# The head of the document /openapi/api/v1.json, and what its fragments share. Each fragment is read with `x-parts` in front of it, so it
+# can use these anchors. Components that are in no fragment are in api-gen/src/main/resources/openapi/components.json.
+openapi: 3.1.0
+info:
+  title: Trimtab
+  version: '1'
+  description: >-
+    Everything that does not depend on a model: targets, their data by path, transactions and the past, models, events. The resources of
+    each model have a document of their own; GET /openapi lists them all. Failures are problems (RFC 9457).
+  license: {name: Apache-2.0, identifier: Apache-2.0}
+servers:
+  - url: /
+security:
+  - bearer: []
+  - basic: []
+tags:
+  - {name: session, description: Who you are.}
+  - {name: people, description: 'Users and service accounts of this server, for administrators.'}
+  - {name: targets, description: What can be configured.}
+  - {name: data, description: 'The configuration and state of targets, of whatever model.'}
+  - {name: transactions, description: 'Changes of any number of targets at once, and what was changed before.'}
+  - {name: change-sets, description: 'Drafts: changes that are kept on the server until you commit them together.'}
+  - {name: workflows, description: 'Procedures of several steps that the server runs.'}
+  - {name: git, description: 'Configuration as files, repositories, and who owns which value.'}
+  - {name: change-requests, description: Changes that wait for reviewers.}
+  - {name: approvals, description: Changes that need a second person.}
+  - {name: models, description: The models that the server has loaded.}
+  - {name: events, description: 'What happens, as it happens.'}
+  - {name: audit, description: Who did or tried what.}
+  - {name: backup, description: Everything that the server keeps.}
+  - {name: documents, description: The OpenAPI documents.}
+  - {name: health, description: For orchestrators.}
+
+x-parts:
+  read: &read
+    '400': {$ref: '#/components/responses/Malformed'}
+    '401': {$ref: '#/components/responses/Unauthenticated'}
+    default: {$ref: '#/components/responses/Failed'}
+  read-one: &read-one
+    <<: *read
+    '404': {$ref: '#/components/responses/NotFound'}
+  change: &change
+    <<: *read-one
+    '200': {$ref: '#/components/responses/Changed'}
+    '202': {$ref: '#/components/responses/Accepted'}
+    '403': {$ref: '#/components/responses/Denied'}
+    '409': {$ref: '#/components/responses/Conflict'}
+    '422': {$ref: '#/components/responses/Invalid'}
+    '502': {$ref: '#/components/responses/Refused'}
+  transaction-options: &transaction-options
+    - {$ref: '#/components/parameters/dry-run'}
+    - {$ref: '#/components/parameters/comment'}
+    - {$ref: '#/components/parameters/idempotency-key'}
+    - {$ref: '#/components/parameters/prefer'}
+    - {$ref: '#/components/parameters/undo-if-refused'}
+    - {$ref: '#/components/parameters/confirm-within'}
+  tried-out: &tried-out
+    required: true
+    content:
+      application/json: {schema: {$ref: '#/components/schemas/TriedOperations'}}
+  picked: &picked
+    description: The values.
+    content:
+      application/json: {schema: {$ref: '#/components/schemas/PickList'}}
+  tried-out-responses: &tried-out-responses
+    <<: *read-one
+    '200': *picked
+    '403': {$ref: '#/components/responses/Denied'}
+    '409': {$ref: '#/components/responses/Conflict'}
+    '422': {$ref: '#/components/responses/Invalid'}
+  index: &index
+    - name: index
+      in: path
+      required: true
+      description: Number of the transaction.
+      schema: {type: integer, format: int64, minimum: 1}
+
+components:
+  parameters:
+    path:
+      name: path
+      in: query
+      description: Path with keys, such as /site[site-id=berlin]/slice; everything when left out.
+      schema: {type: string}
+    required-path:
+      name: path
+      in: query
+      required: true
+      description: Path with keys, such as /site[site-id=berlin]/slice.
+      schema: {type: string}
+  responses:
+    Throttled:
+      description: Too much at once; try again later.
+      headers:
+        Retry-After: {description: After how many seconds., schema: {type: integer}}
+      content:
+        application/problem+json: {schema: {$ref: '#/components/schemas/ApiProblem'}}
+  schemas:
+    Value:
+      description: Any JSON, as the model of the target has it.
+    Operation:
+      type: object
+      required: [operation, target, path]
+      additionalProperties: false
+      properties:
+        operation:
+          type: string
+          enum: [create, update, replace, delete, allocate]
+          description: >-
+            Create fails where something is there; update merges the value; replace makes it exactly the value. Allocate gives a leaf
+            the next free value of its pool, after the other operations; its optional value is an object with `pool` and `length`.
+        target: {type: string}
+        path: {type: string, description: 'With keys, such as /site[site-id=berlin].'}
+        value: {$ref: '#/components/schemas/Value'}

@@ -1,0 +1,634 @@
+# Sessions, accounts, rights and the audit log. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+paths:
+  /api/v1/login:
+    get:
+      operationId: getLoginWays
+      x-right: open
+      tags: [session]
+      summary: How you can log in
+      security: [{}]
+      responses:
+        <<: *read
+        '200':
+          description: What this server accepts.
+          content:
+            application/json:
+              schema:
+                title: LoginWays
+                type: object
+                required: [password, provider]
+                properties:
+                  password: {type: boolean, description: With a name and a password.}
+                  provider: {type: boolean, description: Through an identity provider.}
+    post:
+      operationId: login
+      x-right: open
+      tags: [session]
+      summary: Log in with a name and a password
+      security: [{basic: []}]
+      parameters:
+        - name: cookie
+          in: query
+          description: Gives the token in the cookie trimtab-session instead of the answer, for pages in a browser.
+          schema: {type: boolean, default: false}
+      responses:
+        <<: *read
+        '200':
+          description: The token, or who you are where it is in the cookie.
+          headers:
+            Set-Cookie: {description: Only with cookie=true., schema: {type: string}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Login'}}
+        '429': {$ref: '#/components/responses/Throttled'}
+  /api/v1/oidc/login:
+    get:
+      operationId: logInWithProvider
+      x-right: open
+      tags: [session]
+      summary: Send a browser to the identity provider
+      security: [{}]
+      parameters:
+        - name: to
+          in: query
+          description: The page of the portal to show afterwards.
+          schema: {type: string, default: /}
+      responses:
+        <<: *read-one
+        '302':
+          description: The provider's page. Afterwards the session is in the cookie trimtab-session.
+          headers:
+            Location: {schema: {type: string}}
+            Set-Cookie: {description: Ties the login to this browser., schema: {type: string}}
+  /api/v1/oidc/callback:
+    get:
+      operationId: returnFromProvider
+      x-right: open
+      x-more-parameters: ['*']
+      tags: [session]
+      summary: Where the identity provider sends the browser back
+      security: [{}]
+      parameters:
+        - {name: state, in: query, description: As it was sent to the provider., schema: {type: string}}
+        - {name: code, in: query, description: What the provider gives for a login., schema: {type: string}}
+      responses:
+        <<: *read
+        '302':
+          description: The page that was asked for, or the one to log in.
+          headers:
+            Location: {schema: {type: string}}
+            Set-Cookie: {description: The session., schema: {type: string}}
+  /api/v1/oidc/device:
+    post:
+      operationId: logInOnAnotherDevice
+      x-right: open
+      tags: [session]
+      summary: Begin a login that you confirm in a browser, on any machine
+      security: [{}]
+      responses:
+        <<: *read-one
+        '200':
+          description: What to do there.
+          content:
+            application/json:
+              schema:
+                title: DeviceLogin
+                type: object
+                required: [address, complete-address, code, request, interval, lifetime]
+                properties:
+                  address: {type: string, format: uri, description: The page to open.}
+                  complete-address: {type: string, format: uri, description: The same with the code in it.}
+                  code: {type: string, description: To be typed there.}
+                  request: {type: string, description: To ask for the token with.}
+                  interval: {type: integer, description: Wait at least so many seconds between two questions.}
+                  lifetime: {type: integer, description: After so many seconds it is too late.}
+        '429': {$ref: '#/components/responses/Throttled'}
+  /api/v1/oidc/token:
+    post:
+      operationId: getTokenOfDevice
+      x-right: open
+      tags: [session]
+      summary: Ask for the token of a login that is confirmed in a browser
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: DeviceTokenRequest
+              type: object
+              required: [request]
+              properties:
+                request: {type: string, minLength: 1}
+      responses:
+        <<: *read-one
+        '200':
+          description: The token.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Login'}}
+        '202':
+          description: It is not confirmed yet.
+          content:
+            application/json:
+              schema:
+                title: DeviceTokenPending
+                type: object
+                properties:
+                  slow-down: {type: boolean, description: Wait five seconds longer before this and each further poll.}
+        '429': {$ref: '#/components/responses/Throttled'}
+  /api/v1/logout:
+    post:
+      operationId: logout
+      x-right: open
+      tags: [session]
+      summary: End the token or the cookie that the request has
+      security: [{}]
+      responses:
+        <<: *read
+        '200':
+          description: It is good no more here. It ends at the identity provider when a browser opens the page.
+          headers:
+            Set-Cookie: {description: Removes the cookie., schema: {type: string}}
+          content:
+            application/json:
+              schema:
+                title: Logout
+                type: object
+                required: [continue]
+                properties:
+                  continue: {type: string, format: uri}
+        '204':
+          description: It is good no more.
+          headers:
+            Set-Cookie: {description: Removes the cookie., schema: {type: string}}
+        '403': {$ref: '#/components/responses/Denied'}
+  /api/v1/me:
+    get:
+      operationId: getMe
+      x-right: known
+      tags: [session]
+      summary: Who you are
+      responses:
+        <<: *read
+        '200':
+          description: The sender of the request.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Me'}}
+  /api/v1/me/password:
+    put:
+      operationId: changeMyPassword
+      x-right: administers
+      tags: [session]
+      summary: Change your own password
+      description: Ends all your logins. The answer is that of a new one; if you came with a cookie, the new token is in the cookie.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: PasswordChange
+              type: object
+              additionalProperties: false
+              required: [current, password]
+              properties:
+                current: {type: string, description: The present one.}
+                password: {$ref: '#/components/schemas/Password'}
+      responses:
+        <<: *read-one
+        '200':
+          description: A new login.
+          headers:
+            Set-Cookie: {description: Only for those who came with a cookie., schema: {type: string}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Login'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '429': {$ref: '#/components/responses/Throttled'}
+  /api/v1/rights:
+    get:
+      operationId: getRights
+      x-right: guarded-read
+      tags: [people]
+      summary: Ask what you may do at a place, and why
+      description: >-
+        A client offers only what is allowed. With `user` or `groups` it is about somebody else, for those who may see what others may do.
+      parameters:
+        - {name: target, in: query, required: true, description: Name of the target; it need not exist., schema: {type: string}}
+        - {$ref: '#/components/parameters/path'}
+        - {name: user, in: query, description: Name of a user or service account of this server., schema: {type: string}}
+        - {name: groups, in: query, description: 'Groups with commas between them: somebody who is in exactly these.', schema: {type: string}}
+      responses:
+        <<: *read-one
+        '200':
+          description: One right for each action.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Rights'}}
+        '403': {$ref: '#/components/responses/Denied'}
+  /api/v1/users:
+    get:
+      operationId: listUsers
+      x-right: guarded-read
+      tags: [people]
+      summary: List the users
+      responses: &people
+        <<: *read
+        '200':
+          description: The users, by name.
+          content:
+            application/json:
+              schema:
+                title: UserList
+                type: object
+                required: [users]
+                properties:
+                  users: {type: array, items: {$ref: '#/components/schemas/User'}}
+        '403': {$ref: '#/components/responses/Denied'}
+    post:
+      operationId: addUser
+      x-right: administers
+      tags: [people]
+      summary: Add a user
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/NewUser'}}
+      responses:
+        <<: *read
+        '201':
+          description: The user, with its password if the server chose one. It is shown this once.
+          headers: &created
+            Location: {description: Where it is., schema: {type: string, format: uri-reference}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/User'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/users/{name}:
+    parameters: &user
+      - {name: name, in: path, required: true, description: Name of the user., schema: {type: string}}
+    get:
+      operationId: getUser
+      x-right: guarded-read
+      tags: [people]
+      summary: Read a user
+      responses: &one-user
+        <<: *read-one
+        '200':
+          description: The user.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/User'}}
+        '403': {$ref: '#/components/responses/Denied'}
+    patch:
+      operationId: changeUser
+      x-right: administers
+      tags: [people]
+      summary: Change a user's groups or description, or disable the user
+      description: Takes effect at once, also for logins that were given out before. The last administrator cannot be changed.
+      requestBody: &account-changes
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/AccountChanges'}}
+      responses:
+        <<: *one-user
+        '409': {$ref: '#/components/responses/Conflict'}
+    delete:
+      operationId: removeUser
+      x-right: administers
+      tags: [people]
+      summary: Remove a user
+      responses: &removed
+        <<: *read-one
+        '204': {description: It is gone.}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/users/{name}/password:
+    parameters: *user
+    put:
+      operationId: setPassword
+      x-right: administers
+      tags: [people]
+      summary: Give a user another password
+      requestBody:
+        description: Without a password the server chooses one.
+        content:
+          application/json:
+            schema:
+              title: NewPassword
+              type: object
+              additionalProperties: false
+              properties:
+                password: {$ref: '#/components/schemas/Password'}
+      responses:
+        <<: *read-one
+        '200':
+          description: The password if the server chose it. It is shown this once.
+          content:
+            application/json:
+              schema:
+                title: ChosenPassword
+                type: object
+                required: [name]
+                properties:
+                  name: {type: string}
+                  password: {type: string}
+        '403': {$ref: '#/components/responses/Denied'}
+  /api/v1/service-accounts:
+    get:
+      operationId: listServiceAccounts
+      x-right: guarded-read
+      tags: [people]
+      summary: List the service accounts
+      responses:
+        <<: *people
+        '200':
+          description: The service accounts, by name.
+          content:
+            application/json:
+              schema:
+                title: ServiceAccountList
+                type: object
+                required: [serviceAccounts]
+                properties:
+                  serviceAccounts: {type: array, items: {$ref: '#/components/schemas/ServiceAccount'}}
+    post:
+      operationId: addServiceAccount
+      x-right: administers
+      tags: [people]
+      summary: Add a service account, for a program
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/NewServiceAccount'}}
+      responses:
+        <<: *read
+        '201':
+          description: The account, without tokens.
+          headers: *created
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ServiceAccount'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/service-accounts/{name}:
+    parameters: &service-account
+      - {name: name, in: path, required: true, description: Name of the service account., schema: {type: string}}
+    get:
+      operationId: getServiceAccount
+      x-right: guarded-read
+      tags: [people]
+      summary: Read a service account
+      responses: &one-service-account
+        <<: *read-one
+        '200':
+          description: The service account, with what is known of its tokens.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ServiceAccount'}}
+        '403': {$ref: '#/components/responses/Denied'}
+    patch:
+      operationId: changeServiceAccount
+      x-right: administers
+      tags: [people]
+      summary: Change a service account's groups or description, or disable it
+      requestBody: *account-changes
+      responses: *one-service-account
+    delete:
+      operationId: removeServiceAccount
+      x-right: administers
+      tags: [people]
+      summary: Remove a service account with its tokens
+      responses: *removed
+  /api/v1/service-accounts/{name}/tokens:
+    parameters: *service-account
+    post:
+      operationId: createToken
+      x-right: administers
+      tags: [people]
+      summary: Create a token for a service account
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: NewToken
+              type: object
+              additionalProperties: false
+              required: [name]
+              properties:
+                name: {type: string, maxLength: 64, description: Tells it from the account's others.}
+                days: {type: integer, minimum: 1, maximum: 3650, default: 90, description: How long it is good.}
+      responses:
+        <<: *read-one
+        '201':
+          description: The token. It is shown this once.
+          headers: *created
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/AccessToken'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/service-accounts/{name}/tokens/{token}:
+    parameters:
+      - {name: name, in: path, required: true, description: Name of the service account., schema: {type: string}}
+      - {name: token, in: path, required: true, description: Name of the token., schema: {type: string}}
+    delete:
+      operationId: revokeToken
+      x-right: administers
+      tags: [people]
+      summary: Revoke a token
+      responses:
+        <<: *read-one
+        '204': {description: It is good no more.}
+        '403': {$ref: '#/components/responses/Denied'}
+  /api/v1/audit:
+    get:
+      operationId: listAuditEvents
+      x-right: known
+      tags: [audit]
+      summary: List who did or tried what, the newest first
+      description: Only for auditors and administrators.
+      parameters:
+        - name: limit
+          in: query
+          description: How many at most.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 50}
+        - name: before
+          in: query
+          description: Only events before this one; `next` of the page before.
+          schema: {type: integer, format: int64, minimum: 1}
+        - {name: user, in: query, description: Only what this user did., schema: {type: string}}
+        - name: action
+          in: query
+          description: Only what is of this kind.
+          schema: {type: string, enum: [sign-in, read, change, rollback, administer, call]}
+        - name: outcome
+          in: query
+          description: Only what ended so.
+          schema: {type: string, enum: [done, denied, failed, unknown]}
+        - {name: text, in: query, description: 'Only what has this in it, such as a path.', schema: {type: string}}
+        - name: since
+          in: query
+          description: Only what happened at this time or later.
+          schema: {type: string, format: date-time}
+        - name: until
+          in: query
+          description: Only what happened before this time.
+          schema: {type: string, format: date-time}
+      responses:
+        <<: *read
+        '200':
+          description: A page, which may be short or empty and still have a next one.
+          content:
+            application/json:
+              schema:
+                title: AuditPage
+                type: object
+                required: [events]
+                properties:
+                  events: {type: array, items: {$ref: '#/components/schemas/AuditEvent'}}
+                  next: {type: integer, format: int64, description: The `before` of the next page; left out on the last.}
+                  unreachable: {type: array, items: {type: string}, description: 'The nodes of a cluster that do not answer. Their events are found as far as they were copied.'}
+                  missing:
+                    type: array
+                    description: The times of which events are gone or may be, at most 100, the newest first.
+                    items:
+                      title: AuditGap
+                      type: object
+                      required: [node, since, until]
+                      properties:
+                        node: {type: string, description: The node that had written them; empty if that is not known.}
+                        since: {type: string, format: date-time}
+                        until: {type: string, format: date-time}
+        '403': {$ref: '#/components/responses/Denied'}
+
+components:
+  schemas:
+    Login:
+      type: object
+      required: [expires]
+      properties:
+        token: {type: string, description: To send as a bearer token; left out where it is in the cookie.}
+        type: {type: string, enum: [Bearer]}
+        name: {type: string, description: Who logged in; only with the cookie.}
+        expires: {type: string, format: date-time}
+    AuditEvent:
+      type: object
+      required: [number, time, user, method, edge, address, action, outcome, what, count, previous, hash]
+      properties:
+        number: {type: integer, format: int64, minimum: 1}
+        node: {type: string, description: 'In a cluster, the member whose audit log has it. Each has numbers and hashes of its own.'}
+        time: {type: string, format: date-time}
+        user: {type: string, description: Empty for somebody whom the server does not know.}
+        method: {type: string, description: 'How they proved it, such as password.'}
+        edge: {type: string, description: 'Through what: rest, gnmi, or the server itself.'}
+        address: {type: string}
+        action: {type: string, enum: [sign-in, read, change, rollback, administer, call]}
+        outcome: {type: string, enum: [done, denied, failed, unknown]}
+        what: {type: array, items: {type: string}, maxItems: 20}
+        count: {type: integer, description: 'How many things it was; `what` has the first ones.'}
+        transaction: {type: integer, format: int64}
+        recovered: {type: boolean, description: 'Made from the transaction, because its event was lost; `method`, `edge` and `address` are empty.'}
+        previous: {type: string, description: The hash of the event before.}
+        hash: {type: string}
+    Me:
+      type: object
+      required: [name, groups]
+      properties:
+        name: {type: string}
+        groups: {type: array, items: {type: string}}
+        expires: {type: string, format: date-time, description: When the token ends; left out for a password.}
+    Password: {type: string, minLength: 8, maxLength: 256}
+    User:
+      type: object
+      required: [name, description, groups, disabled]
+      properties:
+        name: {type: string}
+        description: {type: string}
+        groups: &groups
+          type: array
+          items: {type: string, maxLength: 128}
+          maxItems: 100
+          uniqueItems: true
+          description: What the user may do follows from these.
+        disabled: {type: boolean, description: Whether the user is refused.}
+        password: {type: string, description: Only where the server has just chosen it.}
+    Rights:
+      type: object
+      required: [user, target, path, rights]
+      properties:
+        user: {type: string}
+        target: {type: string}
+        path: {type: string}
+        rights:
+          type: array
+          items:
+            x-record: Right
+            type: object
+            required: [action, access, reasons]
+            properties:
+              action: {type: string, enum: [read, write, subscribe, rollback, admin, audit, reveal, call]}
+              access: &access
+                type: string
+                enum: [all, some, none]
+                description: 'How much of the place and what is below it. With `some`, ask about the places below.'
+              reasons:
+                type: array
+                description: What each role says; empty where none speaks of the place.
+                items:
+                  x-record: RightReason
+                  type: object
+                  required: [role, through, access, rules]
+                  properties:
+                    role: {type: string}
+                    through: {type: string, description: 'What gave the role, such as `group operator@acme`.'}
+                    access: *access
+                    rules:
+                      type: array
+                      description: Those that decide, the heaviest first.
+                      items:
+                        x-record: RightRule
+                        type: object
+                        required: [effect, path]
+                        properties:
+                          effect: {type: string, enum: [allow, deny]}
+                          path: {type: string}
+    NewUser:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$', description: No service account may have the same.}
+        password: {$ref: '#/components/schemas/Password'}
+        description: {type: string, maxLength: 200}
+        groups: *groups
+        disabled: {type: boolean, default: false}
+        inheritBindings: {type: boolean, description: Whether it gets the bindings that a recovery has restored for its name. Without it such a name is refused.}
+    AccountChanges:
+      type: object
+      additionalProperties: false
+      description: What is left out stays as it is.
+      properties:
+        description: {type: string, maxLength: 200}
+        groups: *groups
+        disabled: {type: boolean}
+    ServiceAccount:
+      type: object
+      required: [name, description, groups, disabled, tokens]
+      properties:
+        name: {type: string}
+        description: {type: string}
+        groups: *groups
+        disabled: {type: boolean, description: Whether its tokens are refused.}
+        tokens: {type: array, items: {$ref: '#/components/schemas/AccessToken'}}
+    NewServiceAccount:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$', description: No user may have the same.}
+        description: {type: string, maxLength: 200}
+        groups: *groups
+        disabled: {type: boolean, default: false}
+        inheritBindings: {type: boolean, description: Whether it gets the bindings that a recovery has restored for its name. Without it such a name is refused.}
+    AccessToken:
+      type: object
+      required: [name, created, expires]
+      properties:
+        name: {type: string}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
+        token: {type: string, description: To send as a bearer token. Only where it has just been created.}

@@ -1,0 +1,566 @@
+# Change sets, change requests and approvals. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+paths:
+  /api/v1/change-sets:
+    get:
+      operationId: listChangeSets
+      x-right: known
+      tags: [change-sets]
+      summary: List your change sets
+      responses:
+        <<: *read
+        '200':
+          description: The change sets, the oldest first.
+          content:
+            application/json:
+              schema:
+                x-record: ChangeSetList
+                type: object
+                required: [changeSets]
+                properties:
+                  changeSets: {type: array, items: {$ref: '#/components/schemas/ChangeSetSummary'}}
+    post:
+      operationId: createChangeSet
+      x-right: known
+      tags: [change-sets]
+      summary: Begin a change set
+      requestBody: &title
+        content:
+          application/json:
+            schema:
+              x-record: ChangeSetTitle
+              type: object
+              additionalProperties: false
+              properties:
+                title: {type: string, maxLength: 200}
+      responses:
+        <<: *read
+        '201':
+          description: An empty one.
+          headers:
+            Location: {description: Where it is., schema: {type: string, format: uri-reference}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ChangeSetSummary'}}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/change-sets/{id}:
+    parameters: &change-set
+      - name: id
+        in: path
+        required: true
+        description: Id of one of your change sets.
+        schema: {type: string}
+    get:
+      operationId: getChangeSet
+      x-right: known
+      tags: [change-sets]
+      summary: Read a change set
+      responses: &edited
+        <<: *read-one
+        '200':
+          description: The change set with its changes.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ChangeSet'}}
+    patch:
+      operationId: renameChangeSet
+      x-right: known
+      tags: [change-sets]
+      summary: Give a change set another title
+      requestBody: *title
+      responses:
+        <<: *read-one
+        '200':
+          description: The change set.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ChangeSetSummary'}}
+    delete:
+      operationId: deleteChangeSet
+      x-right: known
+      tags: [change-sets]
+      summary: Discard a change set
+      responses:
+        <<: *read-one
+        '204': {description: It is gone.}
+  /api/v1/change-sets/{id}/operations:
+    parameters: *change-set
+    post:
+      operationId: addOperations
+      x-right: guarded-change
+      tags: [change-sets]
+      summary: Add operations at the end
+      description: >-
+        Types, paths and your rights are checked, constraints are not. An operation that is overwritten by a later one is taken out. To add an
+        operation again settles its conflict.
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/Operations'}}
+          application/yang-data+json: {schema: {$ref: '#/components/schemas/Operations'}}
+      responses:
+        <<: *edited
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+    delete:
+      operationId: restorePlace
+      x-right: known
+      tags: [change-sets]
+      summary: Leave a place as it is, and what is below it
+      parameters:
+        - name: target
+          in: query
+          required: true
+          description: Name of the target.
+          schema: {type: string}
+        - {$ref: '#/components/parameters/path'}
+      responses: *edited
+  /api/v1/change-sets/{id}/operations/{number}:
+    parameters:
+      - name: id
+        in: path
+        required: true
+        description: Id of one of your change sets.
+        schema: {type: string}
+      - name: number
+        in: path
+        required: true
+        description: Number of the operation.
+        schema: {type: integer, minimum: 1}
+    delete:
+      operationId: removeOperation
+      x-right: known
+      tags: [change-sets]
+      summary: Take an operation out
+      responses: *edited
+  /api/v1/change-sets/{id}/review:
+    parameters: *change-set
+    get:
+      operationId: reviewChangeSet
+      x-right: known
+      tags: [change-sets]
+      summary: See what a change set would lead to, and what is wrong with it
+      responses:
+        <<: *read-one
+        '200':
+          description: What a commit would do now.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Review'}}
+  /api/v1/change-sets/{id}/commit:
+    parameters: *change-set
+    post:
+      operationId: commitChangeSet
+      x-right: known
+      tags: [change-sets]
+      summary: Make all changes as one transaction; the change set is gone then
+      parameters:
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+        - name: force
+          in: query
+          description: Overwrites what others have changed meanwhile.
+          schema: {type: boolean, default: false}
+      requestBody:
+        content:
+          application/json:
+            schema:
+              x-record: CommitComment
+              type: object
+              additionalProperties: false
+              properties:
+                comment: {type: string, description: Why; the title when left out.}
+      responses:
+        <<: *change
+        '201': {$ref: '#/components/responses/Created'}
+        '409':
+          description: Others have changed the same places meanwhile, or the change set is empty.
+          content:
+            application/problem+json: {schema: {$ref: '#/components/schemas/ConflictsProblem'}}
+  /api/v1/approvals:
+    get:
+      operationId: listApprovals
+      x-right: known
+      tags: [approvals]
+      summary: List the requests for approval that you have made or may read all of
+      responses:
+        <<: *read
+        '200':
+          description: The newest first.
+          content:
+            application/json:
+              schema:
+                title: Approvals
+                type: object
+                required: [approvals]
+                properties:
+                  approvals: {type: array, items: {$ref: '#/components/schemas/Approval'}}
+    post:
+      operationId: requestApproval
+      x-right: administers
+      tags: [approvals]
+      summary: Ask for the approval of what a change set changes now
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              x-record: NewChangeRequest
+              title: NewApproval
+              type: object
+              additionalProperties: false
+              required: [changeSet]
+              properties:
+                changeSet: {type: string}
+                comment: {type: string, maxLength: 1000, description: Why; the title when left out.}
+      responses:
+        <<: *read-one
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '201': &one-approval
+          description: The request, with its difference.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Approval'}}
+  /api/v1/approvals/{id}:
+    parameters: &approval
+      - {name: id, in: path, required: true, description: The request., schema: {type: string}}
+    get:
+      operationId: getApproval
+      x-right: known
+      tags: [approvals]
+      summary: Read a request with its difference
+      responses:
+        <<: *read-one
+        '200': *one-approval
+    delete:
+      operationId: withdrawApproval
+      x-right: administers
+      tags: [approvals]
+      summary: Remove a request that is not committed
+      responses:
+        <<: *read-one
+        '204': {description: It is gone.}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/approvals/{id}/approve:
+    parameters: *approval
+    post:
+      operationId: approveRequest
+      x-right: administers
+      tags: [approvals]
+      summary: Approve somebody else's request
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
+      responses:
+        <<: *read-one
+        '200': *one-approval
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/approvals/{id}/reject:
+    parameters: *approval
+    post:
+      operationId: rejectRequest
+      x-right: administers
+      tags: [approvals]
+      summary: Reject somebody else's request
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
+      responses:
+        <<: *read-one
+        '200': *one-approval
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/approvals/{id}/commit:
+    parameters: *approval
+    post:
+      operationId: commitApproved
+      x-right: known
+      x-more-parameters: [force]
+      tags: [approvals]
+      summary: Commit the change set of your request, with the request's comment
+      parameters:
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+      responses:
+        <<: *change
+        '201': {$ref: '#/components/responses/Created'}
+  /api/v1/change-requests:
+    get:
+      operationId: listChangeRequests
+      x-right: known
+      tags: [change-requests]
+      summary: List the change requests that you have made or may read all of
+      responses:
+        <<: *read
+        '200':
+          description: The newest first.
+          content:
+            application/json:
+              schema:
+                title: ChangeRequests
+                type: object
+                required: [changeRequests]
+                properties:
+                  changeRequests: {type: array, items: {$ref: '#/components/schemas/Approval'}}
+    post:
+      operationId: createChangeRequest
+      x-right: administers
+      tags: [change-requests]
+      summary: Ask for the approval of what a change set changes now
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              x-record: NewChangeRequest
+              title: NewChangeRequest
+              type: object
+              additionalProperties: false
+              required: [changeSet]
+              properties:
+                changeSet: {type: string}
+                comment: {type: string, maxLength: 1000, description: Why; the title when left out.}
+      responses:
+        <<: *read-one
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+        '201': &one-change-request
+          description: The request, with its difference.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Approval'}}
+  /api/v1/change-requests/{id}:
+    parameters: &change-request
+      - {name: id, in: path, required: true, description: The request., schema: {type: string}}
+    get:
+      operationId: getChangeRequest
+      x-right: known
+      tags: [change-requests]
+      summary: Read a request with its difference
+      responses:
+        <<: *read-one
+        '200': *one-change-request
+    delete:
+      operationId: withdrawChangeRequest
+      x-right: administers
+      tags: [change-requests]
+      summary: Remove a request that is not committed
+      responses:
+        <<: *read-one
+        '204': {description: It is gone.}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/change-requests/{id}/approve:
+    parameters: *change-request
+    post:
+      operationId: approveChangeRequest
+      x-right: administers
+      tags: [change-requests]
+      summary: Approve somebody else's request; a proposal is committed instead
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
+      responses:
+        <<: *read-one
+        '200': *one-change-request
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/change-requests/{id}/reject:
+    parameters: *change-request
+    post:
+      operationId: rejectChangeRequest
+      x-right: administers
+      tags: [change-requests]
+      summary: Reject somebody else's request; a proposal is gone then
+      requestBody:
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
+      responses:
+        <<: *read-one
+        '200': *one-change-request
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/change-requests/{id}/commit:
+    parameters: *change-request
+    post:
+      operationId: commitChangeRequest
+      x-right: known
+      x-more-parameters: [force]
+      tags: [change-requests]
+      summary: Commit your approved request, or a proposal that you review
+      parameters:
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+      responses:
+        <<: *change
+        '201': {$ref: '#/components/responses/Created'}
+
+components:
+  schemas:
+    Operations:
+      type: object
+      required: [operations]
+      additionalProperties: false
+      properties:
+        operations: {type: array, minItems: 1, items: {$ref: '#/components/schemas/Operation'}}
+    ChangeSetSummary:
+      type: object
+      required: [id, title, operations, targets, created, edited, expires]
+      properties: &change-set-summary
+        id: {type: string}
+        title: {type: string, description: May be empty.}
+        operations: {type: integer, description: How many there are.}
+        targets: {type: array, items: {type: string}}
+        created: {type: string, format: date-time}
+        edited: {type: string, format: date-time}
+        expires: {type: string, format: date-time, description: When it is removed unless it is edited.}
+        approval: {type: string, description: Its open request for approval; only in the list.}
+    ChangeSet:
+      type: object
+      required: [id, title, operations, targets, created, edited, expires, changes]
+      properties:
+        <<: *change-set-summary
+        changes: {type: array, items: {$ref: '#/components/schemas/PlannedChange'}}
+    ApprovalRule:
+      type: object
+      required: [name, groups]
+      properties:
+        name: {type: string}
+        groups: {type: array, description: A member of one of them has to approve., items: {type: string}}
+    ApprovalComment:
+      type: object
+      additionalProperties: false
+      properties:
+        comment: {type: string, maxLength: 1000}
+    Approval:
+      type: object
+      required: [id, status, author, byPerson, comment, created, expires, mayDecide, mayWithdraw, targets, rules, decisions]
+      properties:
+        id: {type: string}
+        status: {type: string, enum: [waiting, approved, rejected, outdated, expired, committed], description: It is outdated when its change set was edited or discarded.}
+        author: {type: string}
+        committer: {type: string, enum: [author, reviewer], description: "The author after the approval; or, for a loop's proposal, a reviewer in their own name."}
+        call: {type: boolean, description: 'Whether it is for the call of an action. The difference is then the action with its input.'}
+        byPerson: {type: boolean, description: 'False for a service account, a workflow or Git. Then two people have to approve.'}
+        comment: {type: string}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
+        mayDecide: {type: boolean, description: Whether you may approve or reject it now.}
+        mayWithdraw: {type: boolean}
+        changeSet: {type: string, description: 'Left out for workflows and Git, which send the change again by themselves.'}
+        targets: {type: array, items: {type: string}}
+        rules: {type: array, items: {$ref: '#/components/schemas/ApprovalRule'}}
+        decisions:
+          type: array
+          items:
+            title: ApprovalDecision
+            type: object
+            required: [by, approves, time, comment]
+            properties:
+              by: {type: string}
+              approves: {type: boolean}
+              time: {type: string, format: date-time}
+              comment: {type: string}
+        changes:
+          type: array
+          description: The difference; only where one request is read.
+          items:
+            x-record: ApiTargetChange
+            title: ApprovalChange
+            type: object
+            required: [target]
+            properties:
+              target: {type: string}
+              edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}}
+              migrated: {$ref: '#/components/schemas/ApiMigrated'}
+        effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do now that an undo cannot repair; only where one open request is read.'}
+        warnings: {type: array, items: {type: string}, description: 'Why no known user can approve it, and what helps; only where one waiting request is read.'}
+        transaction: {type: integer, format: int64, description: That it became; only where one request is read.}
+    PlannedChange:
+      type: object
+      required: [number, operation, target, path]
+      properties:
+        number: {type: integer, description: Stays when others are taken out.}
+        operation: {type: string, enum: [create, update, replace, delete, allocate]}
+        target: {type: string}
+        path: {type: string}
+        value: {$ref: '#/components/schemas/Value'}
+        before:
+          description: What stood there when it was added; of an update only what it writes to. Left out where nothing did.
+    Review:
+      type: object
+      required: [edits, violations, conflicts, valid]
+      properties:
+        approvalRules: {type: array, description: The rules that want a second person for it; left out where none does., items: {$ref: '#/components/schemas/ApprovalRule'}}
+        edits:
+          type: array
+          description: What would change, as in a transaction; what is typed several times is there once.
+          items:
+            type: object
+            required: [target, path]
+            properties:
+              target: {type: string}
+              path: {type: string}
+              before: {description: Left out where nothing is there.}
+              after: {description: Left out where nothing would be there.}
+              service: {type: boolean, description: True if it is the output of a service.}
+        migrations:
+          type: array
+          description: Targets that would get another model; left out where there are none.
+          items:
+            x-record: ApiTargetChange
+            type: object
+            required: [target, migrated]
+            properties:
+              target: {type: string}
+              migrated: {$ref: '#/components/schemas/ApiMigrated'}
+        violations:
+          type: array
+          items:
+            x-record: ApiViolation
+            type: object
+            required: [target, rule, message]
+            properties:
+              operation: {type: integer, description: Number of the operation that is to blame; left out where none is alone.}
+              target: {type: string}
+              path: {type: string}
+              rule: {type: string}
+              value: {type: string}
+              message: {type: string}
+              error-app-tag: {type: string}
+        conflicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetConflict'}}
+        effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do that an undo cannot repair; left out where there is nothing.'}
+        previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: 'What adapters would do, as in a dry run; left out where none tells.'}
+        objections: {type: array, items: {$ref: '#/components/schemas/ApiObjection'}, description: As in the answer to a dry run.}
+        valid: {type: boolean, description: Whether there are no violations. What an admission check would refuse is one.}
+    ChangeSetConflict:
+      type: object
+      required: [target, path]
+      properties:
+        target: {type: string}
+        path: {type: string}
+        before: {description: What stood there when the change was added.}
+        now: {description: What somebody else has made of it.}
+        mine: {description: What the change set would make of it.}
+    ConflictsProblem:
+      type: object
+      required: [type, title, status, detail]
+      properties:
+        type: {type: string, format: uri}
+        title: {type: string}
+        status: {type: integer}
+        detail: {type: string}
+        instance: {type: string}
+        conflicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetConflict'}}
+        check: {type: string, description: The check that blocks a change without a mistake.}

@@ -1,0 +1,188 @@
+# Health, version, cluster and backup. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+paths:
+  /api/v1/backup:
+    get:
+      operationId: takeBackup
+      x-right: administers
+      tags: [backup]
+      summary: Take a backup
+      description: >-
+        Everything that the server keeps at one moment, for 'trimtab restore'. Only for administrators of all targets. One backup at a time.
+      responses:
+        <<: *read
+        '200':
+          description: The backup.
+          content:
+            application/zip: {schema: {type: string, contentMediaType: application/zip}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '429': {$ref: '#/components/responses/Throttled'}
+  /api/v1/health:
+    get: &health
+      operationId: getHealth
+      x-right: open
+      tags: [health]
+      summary: Ask whether the server works
+      security: [{}]
+      responses:
+        '200':
+          description: It takes requests. Only `/api/v1/health` says `degraded`, while some background work fails.
+          content:
+            application/json:
+              schema:
+                title: Health
+                type: object
+                required: [status]
+                properties:
+                  status: {type: string, enum: [up, degraded]}
+        '400': {$ref: '#/components/responses/Malformed'}
+        '503':
+          description: It is stopping, or changes cannot reach their backends. `/api/v1/live` never says so.
+          content:
+            application/json:
+              schema:
+                title: NotReady
+                type: object
+                required: [status]
+                properties:
+                  status: {type: string, enum: [down]}
+        default: {$ref: '#/components/responses/Failed'}
+  /api/v1/ready:
+    get:
+      <<: *health
+      operationId: getReady
+      x-right: open
+      summary: Ask whether the server takes requests
+  /api/v1/live:
+    get:
+      <<: *health
+      operationId: getLive
+      x-right: open
+      summary: Ask whether the process lives
+  /api/v1/cluster:
+    get:
+      operationId: getCluster
+      x-right: guarded-read
+      tags: [health]
+      summary: Show the nodes of the cluster
+      description: For administrators. It needs a leader; `trimtab cluster status` does not.
+      responses:
+        <<: *read
+        '200':
+          description: A single node has an empty `cluster` and no `nodes`.
+          content:
+            application/json:
+              schema:
+                title: ClusterStatus
+                type: object
+                required: [cluster, leader, version, quorum, may-fail, nodes, certificates]
+                properties:
+                  cluster: {type: string, description: Its id.}
+                  leader: {type: string, description: The name of the member that leads.}
+                  version: {type: integer, description: The cluster version in which it writes.}
+                  quorum: {type: integer, description: How many members a majority is.}
+                  may-fail: {type: integer, description: How many more members may fail before the cluster stops.}
+                  nodes:
+                    type: array
+                    items:
+                      title: ClusterNode
+                      type: object
+                      required: [name, address, role, ready, term, transaction, release, version, problem, lacks, warnings, certificates]
+                      properties:
+                        name: {type: string}
+                        address: {type: string}
+                        role: {type: string, enum: [leader, follower, joining, waiting, removed, unreachable]}
+                        ready: {type: boolean, description: Whether it knows the leader and has applied the log.}
+                        term: {type: integer, format: int64, description: Its Raft term.}
+                        transaction: {type: integer, format: int64, description: The newest one that it has.}
+                        release: {type: string}
+                        version: {type: integer, description: The newest cluster version that it knows.}
+                        problem: {type: string, description: Empty if it has none.}
+                        lacks: {type: array, items: {type: string}, description: Up to 20 plugins and credentials that another member has in its folders.}
+                        warnings: {type: array, items: {type: string}, description: 'Sentences on what it lacks, its clock and its certificates.'}
+                        certificates: {type: array, items: {$ref: '#/components/schemas/CertificateEnd'}}
+                  certificates: {type: array, items: {$ref: '#/components/schemas/CertificateEnd'}, description: Those of a single node.}
+  /api/v1/controllers:
+    get:
+      operationId: listControllers
+      x-right: guarded-read
+      tags: [health]
+      summary: List the background work and its problems
+      description: For administrators.
+      responses:
+        <<: *read
+        '200':
+          description: One entry for each kind of controller, ordered by name.
+          content:
+            application/json:
+              schema:
+                title: Controllers
+                type: object
+                required: [controllers]
+                properties:
+                  controllers:
+                    type: array
+                    items:
+                      title: ControllerStatus
+                      type: object
+                      required: [name, leader-only, count, unhealthy, failures, problems]
+                      properties:
+                        name: {type: string}
+                        leader-only: {type: boolean, description: Whether only the leader runs it.}
+                        count: {type: integer, description: How many there are now.}
+                        unhealthy: {type: integer, description: How many of them have a problem.}
+                        failures: {type: integer, format: int64, description: Failures since the server started.}
+                        problems:
+                          type: array
+                          description: At most 100.
+                          items:
+                            title: ControllerProblem
+                            type: object
+                            required: [subject, reason]
+                            properties:
+                              subject: {type: string, description: The target; empty for work of the whole server.}
+                              reason: {type: string}
+  /api/v1/version:
+    get:
+      operationId: getVersion
+      x-right: known
+      x-cacheable: true
+      tags: [health]
+      summary: Read the versions of the server, its data format, models and adapters
+      responses:
+        <<: *read
+        '200':
+          description: The versions.
+          content:
+            application/json:
+              schema:
+                title: Versions
+                type: object
+                required: [server, data-format, models, adapters]
+                properties:
+                  server: {type: string}
+                  data-format: {type: integer, description: The format of the data folder that the server writes.}
+                  models:
+                    description: The models that are loaded, built in or added.
+                    type: array
+                    items: {$ref: '#/components/schemas/VersionedPart'}
+                  adapters:
+                    description: The adapters that come with the program.
+                    type: array
+                    items: {$ref: '#/components/schemas/VersionedPart'}
+
+components:
+  schemas:
+    CertificateEnd:
+      type: object
+      description: The certificate that ends first among those of one file.
+      required: [use, subject, ends]
+      properties:
+        use: {type: string, description: 'The setting that names the file, or `credentials NAME/FILE`.'}
+        subject: {type: string}
+        ends: {type: string, format: date-time}
+    VersionedPart:
+      type: object
+      required: [name, version]
+      properties:
+        name: {type: string}
+        version: {type: string}

@@ -1,0 +1,806 @@
+# Targets and their data, of whatever model. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+paths:
+  /api/v1/targets:
+    get:
+      operationId: listTargets
+      x-right: known
+      x-cacheable: true
+      tags: [targets]
+      summary: List the targets that you may read
+      parameters: [{$ref: '#/components/parameters/change-set'}]
+      responses:
+        <<: *read
+        '200':
+          description: The targets, by name.
+          content:
+            application/json:
+              schema:
+                title: TargetList
+                type: object
+                required: [targets]
+                properties:
+                  targets: {type: array, items: {$ref: '#/components/schemas/Target'}}
+                  loading: {type: array, items: {type: string}, description: Targets whose model is still being loaded.}
+    post:
+      operationId: addTarget
+      x-right: conditional
+      tags: [targets]
+      summary: Add a target
+      parameters: &write-options
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/if-match'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+      requestBody:
+        required: true
+        content: &target-settings
+          application/json: {schema: {$ref: '#/components/schemas/TargetSettings'}}
+      responses: &write
+        <<: *change
+        '201': {$ref: '#/components/responses/Created'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+  /api/v1/targets/{target}:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getTarget
+      x-right: known
+      x-cacheable: true
+      tags: [targets]
+      summary: Read what the server knows of a target
+      parameters: [{$ref: '#/components/parameters/change-set'}]
+      responses:
+        <<: *read-one
+        '200':
+          description: The target, with its state where you may read that.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Target'}}
+    patch:
+      operationId: updateTarget
+      x-right: conditional
+      tags: [targets]
+      summary: Change a target's settings; a member that is null is deleted
+      parameters: *write-options
+      requestBody:
+        required: true
+        content: *target-settings
+      responses: &write-existing
+        <<: *change
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+    delete:
+      operationId: deleteTarget
+      x-right: conditional
+      tags: [targets]
+      summary: Remove a target and its configuration
+      parameters: *write-options
+      responses: *write-existing
+  /api/v1/targets/{target}/accounting:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getAccounting
+      x-right: known
+      x-cacheable: true
+      tags: [targets]
+      summary: List what an adapter does not send as it is configured, and why
+      parameters:
+        - name: path
+          in: query
+          description: Only the remarks about this node, about what is above it and about what is below it.
+          schema: {type: string}
+      responses:
+        <<: *read-one
+        '200':
+          description: The remarks about nodes that the caller may read. A configured leaf without a remark at or above it is sent.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Accounting'}}
+  /api/v1/targets/{target}/drift:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getDrift
+      x-right: known
+      x-cacheable: true
+      tags: [targets]
+      summary: Compare what a backend has with what it was given
+      responses:
+        <<: *read-one
+        '200':
+          description: What differs now.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Drift'}}
+  /api/v1/targets/{target}/drift/correct:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: correctDrift
+      x-right: administers
+      x-cacheable: true
+      tags: [targets]
+      summary: Give a backend its configuration again
+      responses:
+        <<: *read-one
+        '202':
+          description: It gets it as soon as there is a connection.
+          content:
+            application/json:
+              schema:
+                title: Correction
+                type: object
+                required: [target]
+                properties:
+                  target: {type: string}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/targets/{target}/drift/adopt:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: adoptDrift
+      x-right: known
+      tags: [targets]
+      summary: Make what a backend has the configuration
+      parameters: *write-options
+      responses: *write
+  /api/v1/targets/{target}/import:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: previewImport
+      x-right: guarded-read
+      x-cacheable: true
+      tags: [targets]
+      summary: Read what a backend has configured, as an import would take it
+      parameters:
+        - &import-backend {name: backend, in: query, description: Which of the target's backends; needed where it has several., schema: {type: string, maxLength: 63}}
+      responses:
+        <<: *read-one
+        '200':
+          description: What fits the model of the target, and what does not.
+          content:
+            application/json:
+              schema:
+                title: ImportPreview
+                type: object
+                required: [configuration, foreign]
+                properties:
+                  configuration: {type: object, description: What would become the configuration., additionalProperties: true}
+                  foreign:
+                    type: array
+                    description: 'What does not fit the model: nodes that it does not have, and entries that lack something mandatory. It stays on the backend.'
+                    items:
+                      title: ForeignNode
+                      type: object
+                      required: [path, rule, message]
+                      properties:
+                        path: {type: string}
+                        rule: {type: string}
+                        message: {type: string}
+        '409': {$ref: '#/components/responses/Conflict'}
+    post:
+      operationId: importConfiguration
+      x-right: guarded-change
+      tags: [targets]
+      summary: Make all that a backend has configured the configuration
+      parameters:
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/if-match'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+        - *import-backend
+      responses: *write
+  /api/v1/targets/{target}/import/progress:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getImportProgress
+      x-right: guarded-read
+      x-cacheable: true
+      tags: [targets]
+      summary: Read how far an import is
+      parameters:
+        - *import-backend
+      responses:
+        <<: *read-one
+        '200':
+          description: What the backend's adapter is doing for an import.
+          content:
+            application/json:
+              schema:
+                title: ImportProgress
+                type: object
+                required: [progress]
+                properties:
+                  progress: {type: string, description: 'A line for people. Empty if no import is being read, or the backend does not tell.'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/targets/{target}/url:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getUrl
+      x-right: known
+      x-cacheable: true
+      tags: [targets]
+      summary: Find the URL of a path
+      parameters:
+        - {$ref: '#/components/parameters/required-path'}
+        - {$ref: '#/components/parameters/revision'}
+        - {$ref: '#/components/parameters/change-set'}
+      responses:
+        <<: *read-one
+        '200':
+          description: The URL, whether or not something is there.
+          content:
+            application/json:
+              schema:
+                title: ResourceUrl
+                type: object
+                required: [url]
+                properties:
+                  url: {type: string, format: uri-reference}
+  /api/v1/targets/{target}/pick-list:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getPickList
+      x-right: known
+      x-cacheable: true
+      tags: [data]
+      summary: List values that a leaf may get
+      parameters: &pick-parameters
+        - {$ref: '#/components/parameters/required-path'}
+        - {$ref: '#/components/parameters/change-set'}
+        - name: prefix
+          in: query
+          description: Only values that begin so.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: How many at most.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+      responses:
+        <<: *read-one
+        '200': *picked
+    post:
+      operationId: getPickListAfter
+      x-right: known
+      x-cacheable: true
+      tags: [data]
+      summary: List values that a leaf may get after some operations
+      description: For a reference whose predicate reads other fields of a form. Nothing is changed.
+      parameters: *pick-parameters
+      requestBody: *tried-out
+      responses: *tried-out-responses
+  /api/v1/targets/{target}/conditions:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: checkConditions
+      x-right: known
+      x-cacheable: true
+      tags: [data]
+      summary: List the members of a node that would not apply after some operations
+      description: Their `when` is false, or another case of their choice is taken. Nothing is changed.
+      parameters:
+        - {$ref: '#/components/parameters/required-path'}
+        - {$ref: '#/components/parameters/change-set'}
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: The topmost ones, each as its path from the node.
+          content:
+            application/json:
+              schema:
+                title: Conditions
+                type: object
+                required: [inapplicable]
+                properties:
+                  inapplicable: {type: array, items: {type: string}}
+  /api/v1/targets/{target}/tried-value:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: getValueAfter
+      x-right: known
+      x-cacheable: true
+      tags: [data]
+      summary: Read the value that a leaf would have after some operations
+      description: With an operation `allocate` that is the next free value, even while a form is incomplete. Nothing is changed or reserved.
+      parameters:
+        - {$ref: '#/components/parameters/required-path'}
+        - {$ref: '#/components/parameters/change-set'}
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: The value.
+          content:
+            application/json:
+              schema:
+                title: TriedValue
+                type: object
+                required: [value]
+                properties:
+                  value: {$ref: '#/components/schemas/Value'}
+  /api/v1/targets/{target}/data:
+    parameters:
+      - {$ref: '#/components/parameters/target'}
+      - {$ref: '#/components/parameters/path'}
+    get:
+      operationId: getData
+      x-right: known
+      tags: [data]
+      summary: Read any node of a target
+      parameters: &read-options
+        - {$ref: '#/components/parameters/depth'}
+        - {$ref: '#/components/parameters/content'}
+        - {$ref: '#/components/parameters/defaults'}
+        - {$ref: '#/components/parameters/fields'}
+        - {$ref: '#/components/parameters/limit'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/sort'}
+        - {$ref: '#/components/parameters/filter'}
+        - {$ref: '#/components/parameters/revision'}
+        - {$ref: '#/components/parameters/change-set'}
+        - {$ref: '#/components/parameters/if-none-match'}
+      responses:
+        <<: *read-one
+        '200':
+          description: What is there; of a list, the entries that were asked for.
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Link: {$ref: '#/components/headers/Link'}
+            Trimtab-Count: {$ref: '#/components/headers/Trimtab-Count'}
+            Trimtab-Cursor: {$ref: '#/components/headers/Trimtab-Cursor'}
+          content: &any
+            application/json: {schema: {$ref: '#/components/schemas/Value'}}
+            application/yang-data+json: {schema: {$ref: '#/components/schemas/Value'}}
+        '304': {$ref: '#/components/responses/NotModified'}
+    put:
+      operationId: replaceData
+      x-right: conditional
+      tags: [data]
+      summary: Make a node exactly what the body says
+      parameters: *write-options
+      requestBody: &value
+        required: true
+        content: *any
+      responses: *write
+    post:
+      operationId: addData
+      x-right: conditional
+      tags: [data]
+      summary: Create an entry of a list, or merge the body into any other node
+      parameters: *write-options
+      requestBody: *value
+      responses: *write
+    patch:
+      operationId: updateData
+      x-right: conditional
+      tags: [data]
+      summary: Merge the body into a node; a member that is null is deleted
+      parameters:
+        - {$ref: '#/components/parameters/create'}
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/if-match'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+      requestBody:
+        required: true
+        content:
+          application/merge-patch+json: {schema: {$ref: '#/components/schemas/Value'}}
+      responses: *write-existing
+    delete:
+      operationId: deleteData
+      x-right: conditional
+      tags: [data]
+      summary: Delete a node
+      parameters: *write-options
+      responses: *write-existing
+  /api/v1/targets/{target}/actions:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: listActions
+      x-right: known
+      x-cacheable: true
+      tags: [data]
+      summary: List the YANG actions of a node, or the RPCs of the root
+      parameters:
+        - {name: path, in: query, description: Of the node. Without it the root., schema: {type: string}}
+      responses:
+        <<: *read-one
+        '200':
+          description: Its actions, by name.
+          content:
+            application/json:
+              schema:
+                title: NodeActions
+                type: object
+                required: [actions]
+                properties:
+                  actions:
+                    type: array
+                    items:
+                      title: NodeAction
+                      type: object
+                      required: [name, path, may-call, implemented]
+                      properties:
+                        name: {type: string}
+                        path: {type: string, description: Of the action on this node.}
+                        may-call: {type: boolean, description: Whether you have the right to call it.}
+                        implemented: {type: boolean, description: 'Whether a feature, a plugin or an adapter may answer it.'}
+                        input: {type: object, description: The JSON schema of the input; only if it is implemented.}
+                        output: {type: object, description: The JSON schema of the output; only if it is implemented.}
+    post:
+      operationId: callAction
+      x-right: known
+      tags: [data]
+      summary: Call a YANG action or RPC
+      description: The path is that of the node, and then the name of the action. Each request is carried out, so do not repeat it blindly.
+      parameters:
+        - {$ref: '#/components/parameters/required-path'}
+        - {name: Prefer, in: header, description: 'With request-approval, a call that needs a second person is kept as a request for approval.', schema: {type: string}}
+      requestBody:
+        description: The members of the input; at most 256 KiB.
+        content: *any
+      responses:
+        <<: *read-one
+        '200':
+          description: The members of the output.
+          content: *any
+        '403': {$ref: '#/components/responses/Denied'}
+        '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/targets/{target}/references:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: listReferences
+      x-right: known
+      x-cacheable: true
+      tags: [data]
+      summary: Find out who refers to an object
+      parameters:
+        - {$ref: '#/components/parameters/required-path'}
+        - {$ref: '#/components/parameters/revision'}
+        - {$ref: '#/components/parameters/change-set'}
+      responses:
+        <<: *read-one
+        '200':
+          description: The leaves that would refer to nothing without it.
+          content:
+            application/json:
+              schema:
+                title: References
+                type: object
+                required: [references, more]
+                properties:
+                  references:
+                    type: array
+                    items:
+                      title: Reference
+                      type: object
+                      required: [path, value]
+                      properties:
+                        path: {type: string}
+                        value: {type: string}
+                  other-targets:
+                    type: array
+                    description: References between targets. Left out where there are none, and for an earlier revision.
+                    items:
+                      title: TargetReference
+                      type: object
+                      required: [target, path, value]
+                      properties:
+                        target: {type: string}
+                        path: {type: string}
+                        value: {type: string}
+                  more: {type: boolean, description: Whether there are others besides.}
+  /api/v1/search:
+    get:
+      operationId: search
+      x-right: known
+      x-cacheable: true
+      tags: [data]
+      summary: Find a text in identifiers, names and values
+      parameters:
+        - name: q
+          in: query
+          required: true
+          description: The text; capitals do not matter.
+          schema: {type: string, minLength: 1, maxLength: 200}
+        - name: target
+          in: query
+          description: Only in this target.
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: How many places at most.
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 20}
+        - {$ref: '#/components/parameters/change-set'}
+      responses:
+        <<: *read-one
+        '200':
+          description: The places, the best first.
+          content:
+            application/json:
+              schema:
+                title: SearchResults
+                type: object
+                required: [results, more]
+                properties:
+                  results:
+                    type: array
+                    items:
+                      title: SearchResult
+                      type: object
+                      required: [target, path, match, text]
+                      properties:
+                        target: {type: string}
+                        path: {type: string, description: 'Of the object, or of the leaf that has the value.'}
+                        match: {type: string, enum: [identifier, name, value]}
+                        text: {type: string}
+                  more: {type: boolean, description: Whether there may be others.}
+  /api/v1/targets/{target}/authority:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getAuthority
+      x-right: known
+      tags: [git]
+      summary: Find out who owns each value
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+        - {name: limit, in: query, description: Most values., schema: {type: integer, minimum: 0, maximum: 10000, default: 10000}}
+        - {name: depth, in: query, description: Levels below the path; 0 for all., schema: {type: integer, minimum: 0, maximum: 1000, default: 0}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The rules, overrides and values at or below the path.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Authority'}}
+  /api/v1/targets/{target}/overrides:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: overrideAuthority
+      x-right: administers
+      tags: [git]
+      summary: Allow writes to what Git or a service owns, for a time
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/OverrideRequest'}}
+      responses:
+        <<: *read-one
+        '201':
+          description: The override.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/AuthorityOverride'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+    delete:
+      operationId: endOverride
+      x-right: administers
+      tags: [git]
+      summary: End an override
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+      responses:
+        <<: *read-one
+        '204':
+          description: The values of Git and of services come back.
+        '403': {$ref: '#/components/responses/Denied'}
+
+components:
+  schemas:
+    Target:
+      type: object
+      required: [name, model, version, url, revision]
+      properties:
+        name: {type: string}
+        model: {type: string}
+        version: {type: string, description: Version of the model.}
+        url: {type: string, format: uri-reference, description: Where its data is.}
+        revision: {type: integer, format: int64, description: 'Goes up by one with each change, and jumps after a restore.'}
+        transaction: {type: integer, format: int64, description: The newest one that changed it; left out when there is none.}
+        time: {type: string, format: date-time, description: When that was.}
+        description: {type: string, description: 'Only where one target is read, as the next one.'}
+        connection: {type: object, description: 'How to reach the backend, where there is one.', additionalProperties: true}
+        backend: {type: array, description: Further backends., items: {type: object, additionalProperties: true}}
+        adapter-access: {type: object, description: 'The hosts, repositories and credentials that its adapters may use.', additionalProperties: true}
+        reported: {type: string, format: date-time, description: When the backend reported its state last; left out while nothing is known from it.}
+        state: {$ref: '#/components/schemas/TargetState'}
+    TargetSettings:
+      type: object
+      description: The settings of a target, as the model `system` has them in `/system/targets/target`.
+      properties:
+        name: {type: string, pattern: '^[a-z0-9][a-z0-9.-]{0,62}$', description: Only where a target is added.}
+        model: {type: string, description: 'Model of its configuration, such as `aether`.'}
+        version: {type: string, description: Version of the model.}
+        description: {type: [string, 'null']}
+        connection:
+          type: [object, 'null']
+          description: How to reach the backend; left out for a target without one.
+          additionalProperties: true
+        backend: {type: [array, 'null'], description: 'Further backends, each with a `name` and the members of a connection.', items: {type: object, additionalProperties: true}}
+        adapter-access: {type: [object, 'null'], description: 'The lists `host`, `repository` and `credentials` of what its adapters may use.', additionalProperties: true}
+    TargetState:
+      type: object
+      description: What the server observes of the target's backend; of several the worst.
+      properties:
+        backend:
+          type: array
+          description: Each backend, where the target has more than its connection.
+          items:
+            title: BackendState
+            type: object
+            required: [name]
+            additionalProperties: true
+            properties:
+              name: {type: string}
+              connection: {type: string}
+              sync: {type: string, description: As that of the target.}
+              applied-revision: {type: string}
+              last-error: {type: string}
+        connection: {type: string, enum: [none, connecting, connected]}
+        sync: {type: string, enum: [none, in-sync, drifted, pending, refused, unreachable, not-verified]}
+        intended-revision: {type: string}
+        applied-revision: {type: string}
+        last-error: {type: string}
+        last-contact: {type: string, format: date-time}
+        term: {type: string}
+        master-arbitration: {type: boolean, description: Whether the backend takes the term with each change.}
+        partly-in-effect:
+          type: boolean
+          description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.
+        left-behind:
+          type: array
+          description: Paths of entries that were deleted here and are still on the device, because others have configured something in them.
+          items: {type: string}
+        module-difference:
+          type: array
+          description: What differs between the model and the modules that the backend says it has, a sentence each.
+          items: {type: string}
+        system:
+          type: array
+          description: The systems behind an adapter. The target is only in sync if all of them are.
+          items:
+            title: SystemState
+            type: object
+            required: [name]
+            properties:
+              name: {type: string}
+              status: {type: string, enum: [in-sync, waiting, refused, unreachable, not-verified]}
+              since: {type: string, format: date-time}
+              reason: {type: string, description: In the system's own words where it gave any.}
+              address: {type: string}
+              left-behind:
+                type: array
+                description: Objects that carry the adapter's mark, but that neither its ledger nor the configuration has. They stay.
+                items: {type: string}
+    Accounting:
+      type: object
+      required: [known, remarks]
+      properties:
+        known: {type: boolean, description: 'False for a target without an adapter, and until its adapter has answered.'}
+        remarks:
+          type: array
+          items: {$ref: '#/components/schemas/Remark'}
+    Remark:
+      type: object
+      required: [path, status, reason]
+      properties:
+        path: {type: string, description: 'The node, with everything below it. A list without keys stands for all its entries.'}
+        status:
+          type: string
+          enum: [refused, not-sent, differs, not-needed]
+          description: '`not-needed` is for labels and for what is disabled or unused. The others should have an effect and do not have it.'
+        reason: {type: string, description: A sentence for people.}
+        enforced: {type: string, description: 'What the system enforces instead, if the status is `differs`.'}
+    Drift:
+      type: object
+      required: [known, edits]
+      properties:
+        known: {type: boolean, description: 'Whether the two could be compared. They cannot while a system behind the backend is down or a change is on its way, and some backends do not tell what they have.'}
+        checked: {type: string, format: date-time, description: When that was.}
+        edits:
+          type: array
+          description: 'For each difference what the backend has (`before`) and what it was given (`after`).'
+          items: {$ref: '#/components/schemas/ApiEdit'}
+        more: {type: boolean, description: Whether there are more than are listed.}
+    PickList:
+      type: object
+      required: [values, more]
+      properties:
+        values:
+          type: array
+          items:
+            title: PickValue
+            type: object
+            required: [value]
+            properties:
+              value: {type: string}
+              text: {type: string, description: What people call it.}
+        more: {type: boolean, description: Whether there are more than are listed.}
+        source:
+          title: PickSource
+          type: object
+          description: 'Of a reference: the leaves that the values come from.'
+          required: [target, path]
+          properties:
+            target: {type: string}
+            path: {type: string, description: With * for each key that may have any value.}
+    Owner: {type: string, enum: [trimtab, git, environment, service, loop]}
+    Authority:
+      type: object
+      required: [rules, overrides, values, more]
+      properties:
+        repository: {$ref: '#/components/schemas/AuthorityRepository'}
+        rules: {type: array, items: {$ref: '#/components/schemas/AuthorityRule'}, description: The first that covers a node decides.}
+        overrides: {type: array, items: {$ref: '#/components/schemas/AuthorityOverride'}}
+        values: {type: array, items: {$ref: '#/components/schemas/OwnedValue'}}
+        hasServices: {type: boolean, description: Whether services own values anywhere in the target.}
+        more: {type: boolean}
+    AuthorityRepository:
+      type: object
+      required: [name, url, branch, proposes]
+      properties:
+        name: {type: string}
+        url: {type: string}
+        branch: {type: string}
+        proposes: {type: boolean}
+    AuthorityRule:
+      type: object
+      required: [name, path, owner, latched]
+      properties:
+        name: {type: string}
+        path: {type: string}
+        owner: {$ref: '#/components/schemas/Owner'}
+        latched: {type: boolean}
+    AuthorityOverride:
+      type: object
+      required: [target, path, by, reason, until]
+      properties:
+        target: {type: string}
+        path: {type: string}
+        by: {type: string}
+        reason: {type: string}
+        until: {type: string, format: date-time}
+    OwnedValue:
+      type: object
+      required: [path, value, owner]
+      properties:
+        path: {type: string}
+        value: {type: string}
+        owner: {$ref: '#/components/schemas/Owner'}
+        rule: {type: string}
+        file: {type: string}
+        overriddenUntil: {type: string, format: date-time}
+        owners: {type: array, items: {$ref: '#/components/schemas/OwnerShare'}, description: The one that decides comes first.}
+        moreOwners: {type: boolean, description: More than 100 claims are on the value.}
+    OwnerShare:
+      type: object
+      description: An instance or a loop that you may not read has no name and no rule.
+      required: [owner, why]
+      properties:
+        owner: {$ref: '#/components/schemas/Owner'}
+        why: {type: string, description: For people.}
+        name: {type: string, description: 'Of the repository, service or loop.'}
+        rule: {type: string}
+        file: {type: string}
+        latched: {type: boolean}
+        target: {type: string, description: That holds the instance.}
+        instance: {type: string, description: Its path.}
+        priority: {type: integer}
+        member: {type: string, description: The value of a leaf-list that the instance claims.}
+        overruled: {type: boolean}
+        adopted: {type: boolean}
+        backsOffUntil: {type: string, format: date-time}
+    OverrideRequest:
+      type: object
+      additionalProperties: false
+      required: [reason, seconds]
+      properties:
+        path: {type: string, default: /}
+        reason: {type: string, minLength: 1, maxLength: 1000}
+        seconds: {type: integer, minimum: 1, maximum: 2592000}
+    TriedOperations:
+      type: object
+      required: [operations]
+      properties:
+        operations: {type: array, items: {$ref: '#/components/schemas/Operation'}}

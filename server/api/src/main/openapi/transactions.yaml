@@ -1,0 +1,337 @@
+# Transactions, the past, and events. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+paths:
+  /api/v1/targets/{target}/diff:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getDifference
+      x-right: known
+      x-cacheable: true
+      tags: [transactions]
+      summary: Compare two revisions of a target
+      parameters:
+        - name: from
+          in: query
+          required: true
+          description: The revision to begin with.
+          schema: {type: integer, format: int64, minimum: 0}
+        - name: to
+          in: query
+          description: The revision to end with; the present one when left out.
+          schema: {type: integer, format: int64, minimum: 0}
+      responses:
+        <<: *read-one
+        '200':
+          description: What leads from the one to the other.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Difference'}}
+  /api/v1/targets/{target}/blame:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getBlame
+      x-right: known
+      tags: [transactions]
+      summary: Find out who set each leaf
+      parameters:
+        - {$ref: '#/components/parameters/path'}
+      responses:
+        <<: *read-one
+        '200':
+          description: Every leaf that somebody set, at or below the path.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Blame'}}
+  /api/v1/transactions:
+    get:
+      operationId: listTransactions
+      x-right: known
+      x-cacheable: true
+      tags: [transactions]
+      summary: List what was changed, the newest first
+      parameters:
+        - name: limit
+          in: query
+          description: How many at most.
+          schema: {type: integer, minimum: 1, maximum: 500, default: 50}
+        - name: before
+          in: query
+          description: Only transactions before this one; `next` of the page before.
+          schema: {type: integer, format: int64, minimum: 1}
+        - name: target
+          in: query
+          description: Only those that changed this target.
+          schema: {type: string}
+        - name: path
+          in: query
+          description: Only those that changed something here or below, in the target.
+          schema: {type: string}
+        - name: principal
+          in: query
+          description: Only those of this user.
+          schema: {type: string}
+        - name: since
+          in: query
+          description: Only those of this time or later.
+          schema: {type: string, format: date-time}
+        - name: until
+          in: query
+          description: Only those of this time or earlier.
+          schema: {type: string, format: date-time}
+        - name: comment
+          in: query
+          description: Only those with this text in their comment, in any case.
+          schema: {type: string}
+      responses:
+        <<: *read
+        '200':
+          description: A page, which may be short or empty and still have a next one.
+          content:
+            application/json:
+              schema:
+                title: TransactionPage
+                type: object
+                required: [transactions]
+                properties:
+                  transactions: {type: array, items: {$ref: '#/components/schemas/Transaction'}}
+                  next: {type: integer, format: int64, description: The `before` of the next page; left out on the last.}
+                  oldest:
+                    title: OldestTransaction
+                    description: The oldest transaction that is kept. It is on the last page if older ones that you asked for may have been deleted.
+                    type: object
+                    required: [transaction, time]
+                    properties:
+                      transaction: {type: integer, format: int64}
+                      time: {type: string, format: date-time}
+    post:
+      operationId: commitTransaction
+      x-right: conditional
+      tags: [transactions]
+      summary: Make any number of changes at once, or none
+      parameters:
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+        - name: change-set
+          in: query
+          description: Id of one of your change sets, which the operations are tried on; only with `dry-run`.
+          schema: {type: string}
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/TransactionRequest'}}
+          application/yang-data+json: {schema: {$ref: '#/components/schemas/TransactionRequest'}}
+      responses:
+        <<: *change
+        '201': {$ref: '#/components/responses/Created'}
+  /api/v1/transactions/{index}:
+    parameters: *index
+    get:
+      operationId: getTransaction
+      x-right: known
+      x-cacheable: true
+      tags: [transactions]
+      summary: Read a transaction with its edits
+      responses:
+        <<: *read-one
+        '200':
+          description: The transaction, as far as you may read it.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Transaction'}}
+  /api/v1/transactions/{index}/rollback:
+    parameters: *index
+    post:
+      operationId: rollBackTransaction
+      x-right: known
+      tags: [transactions]
+      summary: Undo a transaction with another one
+      parameters: *transaction-options
+      responses: *change
+  /api/v1/pending-commits:
+    get:
+      operationId: listPendingCommits
+      x-right: known
+      tags: [transactions]
+      summary: List the commits that wait for confirmation
+      responses:
+        <<: *read
+        '200':
+          description: Those of which you may see a target, the nearest deadline first.
+          content:
+            application/json:
+              schema:
+                title: PendingCommits
+                type: object
+                required: [commits]
+                properties:
+                  commits: {type: array, items: {$ref: '#/components/schemas/ApiPendingCommit'}}
+  /api/v1/pending-commits/{id}/confirm:
+    parameters: &pending-commit
+      - {name: id, in: path, required: true, description: The id of the commit., schema: {type: string}}
+    post:
+      operationId: confirmCommit
+      x-right: known
+      tags: [transactions]
+      summary: Keep a change, and unlock its targets
+      parameters:
+        - &pending-target {name: target, in: query, description: 'One of its targets, if several commits have this id.', schema: {type: string}}
+      responses:
+        <<: *read-one
+        '204': {description: It is confirmed.}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/pending-commits/{id}/cancel:
+    parameters: *pending-commit
+    post:
+      operationId: cancelCommit
+      x-right: known
+      tags: [transactions]
+      summary: Undo a change now, and unlock its targets
+      parameters:
+        - *pending-target
+        - {$ref: '#/components/parameters/prefer'}
+      responses: *change
+  /api/v1/pending-commits/{id}/extend:
+    parameters: *pending-commit
+    post:
+      operationId: extendCommit
+      x-right: known
+      tags: [transactions]
+      summary: Set the deadline of a commit anew
+      parameters:
+        - *pending-target
+        - {name: confirm-within, in: query, required: true, description: Seconds from now., schema: {type: integer, minimum: 1, maximum: 86400}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The commit with its new deadline.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ApiPendingCommit'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/migrations:
+    post:
+      operationId: migrateTargets
+      x-right: known
+      x-cacheable: true
+      tags: [transactions]
+      summary: Give targets another version of their model
+      parameters: *transaction-options
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/Migration'}}
+      responses: *change
+  /api/v1/events:
+    get:
+      operationId: followEvents
+      x-right: known
+      tags: [events]
+      summary: Follow what happens
+      parameters:
+        - name: Last-Event-ID
+          in: header
+          description: The last id that the client got; it gets every transaction after it.
+          schema: {type: string}
+      responses:
+        <<: *read
+        '200':
+          description: Server-sent events, without an end. docs/rest.md lists them.
+          content:
+            text/event-stream: {schema: {type: string}}
+        '429': {$ref: '#/components/responses/Throttled'}
+
+components:
+  schemas:
+    Transaction:
+      type: object
+      required: [transaction, time, principal, comment, targets]
+      properties:
+        transaction: {type: integer, format: int64}
+        time: {type: string, format: date-time}
+        principal: {type: string, description: Who made it.}
+        comment: {type: string, description: Why; may be empty.}
+        undone-by: {type: integer, format: int64, description: The transaction that undid this one after a backend had refused it.}
+        targets: {type: array, items: {$ref: '#/components/schemas/TransactionTarget'}}
+    TransactionTarget:
+      type: object
+      required: [target, model, version, revision]
+      properties:
+        target: {type: string}
+        model: {type: string}
+        version: {type: string}
+        revision: {type: integer, format: int64, description: The revision that the target came to.}
+        previous-revision: {type: integer, format: int64, description: 'The one before it, if a restore lies between them; otherwise that is one less.'}
+        status: {type: string, enum: [applied, refused, superseded, pending, unreachable, not-verified], description: What became of it at the backend; left out where there is none. Of several backends the worst.}
+        backends: {type: array, description: 'How it stands at each backend, where the target has more than its connection.', items: {$ref: '#/components/schemas/ApiBackendStatus'}}
+        reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}
+        edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}
+        only-ownership: {type: boolean, description: True if services changed who owns values and no value. Only where one transaction is read.}
+        migrated: {$ref: '#/components/schemas/ApiMigrated'}
+    TransactionRequest:
+      type: object
+      required: [operations]
+      additionalProperties: false
+      properties:
+        operations:
+          type: array
+          minItems: 1
+          description: Made in their order; each sees what those before it did.
+          items: {$ref: '#/components/schemas/Operation'}
+        revisions:
+          type: object
+          description: At which revision a target must be, by its name.
+          additionalProperties: {type: integer, format: int64, minimum: 0}
+        comment: {type: string, description: Why.}
+    Difference:
+      type: object
+      required: [target, from, to, edits]
+      properties:
+        target: {type: string}
+        from: {$ref: '#/components/schemas/ModelRevision'}
+        to: {$ref: '#/components/schemas/ModelRevision'}
+        edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}}
+    ModelRevision:
+      type: object
+      required: [revision, model, version]
+      properties:
+        revision: {type: integer, format: int64}
+        model: {type: string}
+        version: {type: string}
+    Blame:
+      type: object
+      required: [target, revision, transactions, leaves]
+      properties:
+        target: {type: string}
+        revision: {type: integer, format: int64}
+        before: {type: string, format: date-time, description: Leaves without a transaction were set before this time.}
+        transactions:
+          type: array
+          items:
+            title: BlamedTransaction
+            type: object
+            required: [transaction, time, principal, comment]
+            properties:
+              transaction: {type: integer, format: int64}
+              time: {type: string, format: date-time}
+              principal: {type: string}
+              comment: {type: string}
+        leaves:
+          type: array
+          items:
+            title: BlamedLeaf
+            type: object
+            required: [path, value]
+            properties:
+              service: {type: boolean, description: True if a service made it in that transaction.}
+              path: {type: string}
+              value: {$ref: '#/components/schemas/Value'}
+              transaction: {type: integer, format: int64}
+    Migration:
+      type: object
+      required: [version]
+      additionalProperties: false
+      properties:
+        version: {type: string, description: The version to go to.}
+        targets: {type: array, minItems: 1, items: {type: string}}
+        model: {type: string, description: 'Instead of targets, for a dry run: all targets of this model.'}

@@ -1,0 +1,104 @@
+# Tests of connections, and questions to NETCONF devices. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+paths:
+  /api/v1/targets/{target}/connection-test:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: testConnection
+      x-right: administers
+      tags: [data]
+      summary: Test whether a system answers and accepts a login
+      description: >-
+        For administrators. Only reads, and only where the real connection may: what the target's adapter-access lists, a repository of system,
+        or a backend of the target. Uncommitted changes of system count if the caller could commit them alone.
+      parameters:
+        - {name: protocol, in: query, description: What is spoken there. A backend is asked in the protocol of its connection., schema: {type: string, enum: [http, kubernetes, git, gnmi, netconf], default: http}}
+        - {name: url, in: query, description: 'The address. Not for gnmi, and a kubeconfig can give it.', schema: {type: string, maxLength: 2048}}
+        - {name: credentials, in: query, description: Their name. For kubernetes and git., schema: {type: string}}
+        - {name: backend, in: query, description: For gnmi and netconf. Without it the target's connection., schema: {type: string}}
+        - {$ref: '#/components/parameters/change-set'}
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: How it went.
+          content:
+            application/json:
+              schema:
+                title: ConnectionOutcome
+                type: object
+                required: [outcome, message]
+                properties:
+                  outcome: {type: string, enum: [ok, unclear, failed, not-tried]}
+                  message: {type: string}
+  /api/v1/netconf/host-key:
+    post:
+      operationId: fetchHostKey
+      x-right: administers
+      tags: [data]
+      summary: Ask a NETCONF device for its SSH host key
+      description: >-
+        For administrators. Only where a target connects already, or where the caller could add one alone. Nothing is changed.
+        A device that cannot be asked gives 409, with the cause.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: HostKeyRequest
+              type: object
+              required: [address]
+              additionalProperties: false
+              properties:
+                address: {type: string, maxLength: 253}
+                port: {type: integer, minimum: 1, maximum: 65535, default: 830}
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: What the device has answered.
+          content:
+            application/json:
+              schema:
+                title: HostKey
+                type: object
+                required: [type, fingerprint, known-hosts]
+                properties:
+                  type: {type: string}
+                  fingerprint: {type: string}
+                  known-hosts: {type: string, description: The line that pins it in the file known_hosts of credentials.}
+  /api/v1/netconf/model:
+    post:
+      operationId: fetchDeviceModel
+      x-right: administers
+      tags: [data]
+      summary: Fetch the YANG of a NETCONF device
+      description: >-
+        For administrators. Only where a target connects already, or where the caller could add one alone. Nothing is changed.
+        A device that cannot be asked gives 409, with the cause.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: DeviceModelRequest
+              type: object
+              required: [address, credentials]
+              additionalProperties: false
+              properties:
+                address: {type: string, maxLength: 253}
+                port: {type: integer, minimum: 1, maximum: 65535, default: 830}
+                credentials: {type: string, maxLength: 63}
+                profile: {type: string, enum: [standard, netconf-1.0, netconf-minimal]}
+                implement: {type: array, items: {type: string}, description: 'Only these modules, with their imports and deviations. * stands for any characters.'}
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: What the device has answered.
+          content:
+            application/json:
+              schema:
+                title: DeviceModel
+                type: object
+                required: [model, warnings]
+                properties:
+                  model: {type: object, additionalProperties: true, description: The body with which the model is added.}
+                  warnings: {type: array, items: {type: string}}

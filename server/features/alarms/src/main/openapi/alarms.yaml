@@ -1,0 +1,76 @@
+# Alarms. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+tags:
+  - {name: alarms, description: All that needs somebody.}
+
+paths:
+  /api/v1/alarms:
+    get:
+      operationId: listAlarms
+      x-right: known
+      tags: [alarms]
+      summary: List the raised alarms
+      description: Those that the caller may see, the worst first, each with the alarms that it causes. The whole list is `/system/alarms` of the target `system`.
+      parameters:
+        - {name: target, in: query, description: Only those of this target., schema: {type: string}}
+        - {name: shelved, in: query, description: The shelved ones instead of the others., schema: {type: boolean, default: false}}
+        - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 0, maximum: 1000, default: 200}}
+      responses:
+        <<: *read
+        '200':
+          description: The list.
+          content:
+            application/json:
+              schema:
+                title: Alarms
+                type: object
+                required: [checked, fresh, unchecked, counts, total, alarms]
+                properties:
+                  checked: {type: string, format: date-time, description: When the server answered.}
+                  fresh: {type: boolean, description: Whether every source of alarms has been checked lately.}
+                  unchecked: {type: array, items: {type: string}, description: Why it is not fresh.}
+                  counts: {type: object, additionalProperties: {type: integer}, description: 'Alarms at the top by severity, and the `closed` and `shelved` ones.'}
+                  total: {type: integer, description: How many there are without the limit.}
+                  alarms: {type: array, items: {$ref: '#/components/schemas/Alarm'}}
+  /api/v1/alarms/{id}:
+    get:
+      operationId: getAlarm
+      x-right: known
+      tags: [alarms]
+      summary: Read a raised alarm
+      parameters:
+        - {name: id, in: path, required: true, description: As the list shows it., schema: {type: string}}
+      responses:
+        <<: *read
+        '200':
+          description: The alarm, without those beneath it.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Alarm'}
+
+components:
+  schemas:
+    Alarm:
+      type: object
+      required: [id, resource, target, type, qualifier, severity, text, advice, link, raised, changed, operatorState, path, url, mayCall, beneath, beneathTotal]
+      properties:
+        id: {type: string}
+        resource: {type: string, description: 'What is at fault, as `TARGET:PATH`.'}
+        target: {type: string}
+        type: {type: string}
+        qualifier: {type: string}
+        severity: {type: string, enum: [indeterminate, warning, minor, major, critical]}
+        text: {type: string, description: The cause.}
+        advice: {type: string, description: What to do.}
+        link: {type: string, description: 'The page where it is mended, below `/portal`.'}
+        raised: {type: string, format: date-time}
+        changed: {type: string, format: date-time}
+        operatorState: {type: string, enum: [none, ack, closed]}
+        operator: {type: string, description: Who has changed it last.}
+        note: {type: string}
+        shelf: {type: string}
+        shelvedUntil: {type: string, format: date-time}
+        path: {type: string, description: Its entry in the target `system`.}
+        url: {type: string, description: 'The URL of that entry. POST to it with `/set-operator-state`, `/shelve` or `/unshelve`.'}
+        mayCall: {type: boolean, description: Whether the caller may do that.}
+        beneath: {type: array, items: {$ref: '#/components/schemas/Alarm'}, description: Up to 50 alarms that it causes.}
+        beneathTotal: {type: integer}

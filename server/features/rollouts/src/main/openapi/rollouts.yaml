@@ -1,0 +1,194 @@
+# Rollouts. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+tags:
+  - {name: rollouts, description: 'New versions of a deployment, wave by wave.'}
+
+paths:
+  /api/v1/rollouts:
+    get:
+      operationId: listRollouts
+      x-right: known
+      tags: [rollouts]
+      summary: List the rollouts that you may see
+      parameters:
+        - {name: target, in: query, description: Only those of this target., schema: {type: string}}
+        - {name: deployment, in: query, description: Only those of this deployment., schema: {type: string}}
+        - {name: limit, in: query, description: Most rollouts to list., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+      responses:
+        <<: *read
+        '200':
+          description: The newest first, without their waves.
+          content:
+            application/json:
+              schema:
+                x-record: RolloutList
+                type: object
+                required: [total, rollouts]
+                properties:
+                  total: {type: integer}
+                  rollouts: {type: array, items: {$ref: '#/components/schemas/Rollout'}}
+    post:
+      operationId: startRollout
+      x-right: administers
+      tags: [rollouts]
+      summary: Start a rollout
+      description: >-
+        A rollout is an instance of the workflow rollout, with the same id and the same rights. The version is first validated for every
+        cluster. An earlier rollout of the deployment that only waits for skipped clusters ends.
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: A repeated request with the same key gives the rollout of the first one.
+          schema: {type: string, maxLength: 200}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              x-record: NewRollout
+              type: object
+              additionalProperties: false
+              required: [target, deployment, version]
+              properties:
+                target: {type: string, description: A target of the model lifecycle.}
+                deployment: {type: string}
+                version: {type: string, description: A version of the deployment's bundle.}
+                downgrade: {type: boolean, description: Whether a lower version is meant.}
+      responses:
+        <<: *read-one
+        '201':
+          description: The rollout that was started.
+          headers:
+            Location: {description: Where it is., schema: {type: string, format: uri-reference}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Rollout'}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/rollouts/{id}:
+    parameters: &rollout
+      - {name: id, in: path, required: true, description: Id of a rollout., schema: {type: string}}
+    get:
+      operationId: getRollout
+      x-right: known
+      tags: [rollouts]
+      summary: Read a rollout with its waves and clusters
+      responses:
+        <<: *read-one
+        '200': &rollout-now
+          description: The rollout.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Rollout'}}
+  /api/v1/rollouts/{id}/pause:
+    parameters: *rollout
+    post:
+      operationId: pauseRollout
+      x-right: administers
+      tags: [rollouts]
+      summary: Pause a rollout
+      description: It changes nothing until it is resumed or aborted.
+      requestBody:
+        content:
+          application/json:
+            schema:
+              x-record: Reason
+              type: object
+              additionalProperties: false
+              required: [reason]
+              properties:
+                reason: {type: string, minLength: 1, maxLength: 1000}
+      responses: &rollout-steered
+        <<: *read-one
+        '200': *rollout-now
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/rollouts/{id}/resume:
+    parameters: *rollout
+    post:
+      operationId: resumeRollout
+      x-right: administers
+      tags: [rollouts]
+      summary: Resume a rollout that is paused or has failed
+      responses: *rollout-steered
+  /api/v1/rollouts/{id}/abort:
+    parameters: *rollout
+    post:
+      operationId: abortRollout
+      x-right: administers
+      tags: [rollouts]
+      summary: Abort a rollout
+      description: One that is catching up does not go back; it stops waiting for the skipped clusters.
+      requestBody:
+        content:
+          application/json:
+            schema:
+              x-record: RolloutAbort
+              type: object
+              additionalProperties: false
+              required: [reason]
+              properties:
+                reason: {type: string, minLength: 1, maxLength: 1000}
+                goBack: {type: boolean, default: true, description: Whether the clusters get their earlier versions.}
+      responses: *rollout-steered
+
+components:
+  schemas:
+    Rollout:
+      type: object
+      required: [id, target, deployment, version, status, by, started, wave, waveCount]
+      properties:
+        id: {type: string, description: 'Also that of its workflow instance, where an approval is answered.'}
+        target: {type: string}
+        deployment: {type: string}
+        version: {type: string}
+        fromVersion: {type: string, description: The deployment's version at the start.}
+        status:
+          type: string
+          enum: [running, paused, catching-up, going-back, failed, completed, rolled-back, aborted]
+          description: The last three are ends. A rollout has failed if a step could not be done or undone; resume or abort it.
+        by: {type: string}
+        started: {type: string, format: date-time}
+        ended: {type: string, format: date-time}
+        wave: {type: integer, description: 'The wave that was started last, from 1; 0 before the first.'}
+        waveCount: {type: integer, description: 0 until the plan is made.}
+        message: {type: string, description: Why it has stopped or goes back.}
+        waiting:
+          x-record: WorkflowWaiting
+          title: RolloutWaiting
+          type: object
+          required: [for, since]
+          properties:
+            for: {type: string, description: Completes the words 'waiting for'.}
+            since: {type: string, format: date-time}
+            until: {type: string, format: date-time}
+            group: {type: string, description: Who is asked for an approval.}
+            question: {type: string}
+        pause:
+          title: RolloutPause
+          type: object
+          required: [by, reason, since]
+          properties:
+            by: {type: string}
+            reason: {type: string}
+            since: {type: string, format: date-time}
+        waves: {type: array, items: {$ref: '#/components/schemas/RolloutWave'}, description: Not in a list of rollouts.}
+    RolloutWave:
+      type: object
+      required: [name, status, clusters]
+      properties:
+        name: {type: string}
+        status: {type: string, enum: [pending, deploying, soaking, gate, done, stopped, rolled-back]}
+        clusters: {type: array, items: {$ref: '#/components/schemas/RolloutCluster'}}
+    RolloutCluster:
+      type: object
+      description: Versions and health are those of this moment, and are left out if you may not read the cluster.
+      required: [name, standing]
+      properties:
+        name: {type: string}
+        standing:
+          type: string
+          enum: [pending, updating, ready, unhealthy, failed, held, absent, rolled-back, replaced]
+          description: Only failed counts against max-failed. A cluster is replaced if something else has changed its version since.
+        wantedVersion: {type: string}
+        runningVersion: {type: string}
+        health: {type: string, enum: [ready, progressing, unhealthy, drifted, failed, unknown]}
+        message: {type: string, description: 'Why it is not ready, or the hold.'}

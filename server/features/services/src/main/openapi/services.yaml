@@ -1,0 +1,100 @@
+# Services and their instances. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+tags:
+  - {name: services, description: Models whose instances configure other targets.}
+
+paths:
+  /api/v1/services:
+    get:
+      operationId: listServices
+      x-right: known
+      tags: [services]
+      summary: List the services
+      responses:
+        <<: *read
+        '200':
+          description: Those of which the caller may read an offer or the definition, by name.
+          content:
+            application/json:
+              schema:
+                title: Services
+                type: object
+                required: [services]
+                properties:
+                  services: {type: array, items: {$ref: '#/components/schemas/Service'}}
+  /api/v1/services/{name}/instances:
+    parameters:
+      - {name: name, in: path, required: true, description: The service., schema: {type: string}}
+    get:
+      operationId: listServiceInstances
+      x-right: known
+      tags: [services]
+      summary: List the instances of a service with their status
+      parameters:
+        - {name: target, in: query, description: Only those that this target holds., schema: {type: string}}
+        - {name: path, in: query, description: Only the one at this path., schema: {type: string}}
+        - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: after, in: query, description: The `next` of the page before., schema: {type: string}}
+      responses:
+        <<: *read-one
+        '200':
+          description: Those that the caller may read, by target and path.
+          content:
+            application/json:
+              schema:
+                title: ServiceInstances
+                type: object
+                required: [instances]
+                properties:
+                  instances: {type: array, items: {$ref: '#/components/schemas/ServiceInstance'}}
+                  next: {type: string, description: Left out on the last page.}
+        '409': {$ref: '#/components/responses/Conflict'}
+
+components:
+  schemas:
+    Service:
+      type: object
+      required: [name, title, description, model, version, list, allocated, offers]
+      properties:
+        name: {type: string}
+        title: {type: string}
+        description: {type: string}
+        model: {type: string}
+        version: {type: string}
+        list: {type: string, description: The schema path of the instances; empty if there is a problem.}
+        allocated: {type: array, items: {type: string}, description: The leaves below an instance that get a free value.}
+        problem: {type: string, description: The fault of the stored template.}
+        offers:
+          type: array
+          items:
+            title: ServiceOffer
+            type: object
+            required: [target, enterprise, instances, mayWrite]
+            properties:
+              target: {type: string, description: It holds the instances.}
+              enterprise: {type: string}
+              instances: {type: integer}
+              mayWrite: {type: boolean}
+    ServiceStatus:
+      type: string
+      enum: [no-backend, in-sync, not-verified, overruled, overridden, outdated, pending, drifted, unreachable, refused, suspended, detached]
+    ServiceInstance:
+      type: object
+      required: [target, path, mode, status, values, targets]
+      properties:
+        target: {type: string}
+        path: {type: string}
+        mode: {type: string, enum: [active, suspended, detached]}
+        status: {$ref: '#/components/schemas/ServiceStatus'}
+        message: {type: string, description: What the status means.}
+        values: {type: integer, description: 'Its claims on all targets, with those of the instances that it writes.'}
+        targets:
+          type: array
+          description: Those that the caller may read. The status counts all.
+          items:
+            title: ServiceInstanceTarget
+            type: object
+            required: [target, status, values]
+            properties:
+              target: {type: string}
+              status: {$ref: '#/components/schemas/ServiceStatus'}
+              values: {type: integer}

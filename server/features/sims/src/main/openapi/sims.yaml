@@ -1,0 +1,74 @@
+# Import of SIM cards. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+paths:
+  /api/v1/targets/{target}/sims/import:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    post:
+      operationId: importSimCards
+      x-right: guarded-change
+      tags: [targets]
+      summary: Store the SIM cards of a vendor's file in a site of Aether
+      description: >-
+        One transaction. The file is CSV, XLSX, a batch with var_Out, srsRAN's user_db.csv or subscribers of Open5GS, with at most 32 MiB and
+        100,000 cards. Each damaged row is a violation that names its line, and nothing is stored. No answer has a key.
+      parameters:
+        - {name: site, in: query, required: true, schema: {type: string, maxLength: 63}}
+        - {name: devices, in: query, description: Makes a device for each card that has none., schema: {type: boolean}}
+        - {name: group, in: query, description: 'Makes the devices, and puts those without a group into this one.', schema: {type: string, maxLength: 63}}
+        - {name: status, in: query, description: 'For new cards, and for those in stock.', schema: {type: string, enum: [active, in-stock]}}
+        - {name: Trimtab-Sim-Op, in: header, description: 'The operator''s code OP, for cards that come without OPc.', schema: {type: string, maxLength: 32}}
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        <<: *change
+        '200':
+          description: There is nothing to change; or with dry-run, what would change.
+          content: &sim-import
+            application/json: {schema: {$ref: '#/components/schemas/SimImport'}}
+        '201': {description: Committed., content: *sim-import}
+        '202': {description: Committed; a backend has not answered yet., content: *sim-import}
+
+components:
+  schemas:
+    SimImport:
+      allOf:
+        - {$ref: '#/components/schemas/ApiChange'}
+        - type: object
+          required: [format, cards, with-keys, new-devices, new-members, dropped, notes, rows]
+          properties:
+            format: {type: string, enum: [csv, xlsx, batch, srsran, open5gs]}
+            cards: {$ref: '#/components/schemas/SimCounts'}
+            with-keys: {type: integer, description: How many cards come with keys.}
+            new-devices: {type: integer}
+            new-members: {type: integer, description: How many devices join the group.}
+            dropped: {type: array, description: The columns that are not stored., items: {type: string}}
+            notes: {type: array, description: What was converted or left as it is., items: {type: string}}
+            rows: {type: array, description: 'At most 100, the changed ones first.', items: {$ref: '#/components/schemas/SimRow'}}
+    SimCounts:
+      type: object
+      required: [new, changed, unchanged, hidden, retired]
+      properties:
+        new: {type: integer}
+        changed: {type: integer}
+        unchanged: {type: integer}
+        hidden: {type: integer, description: 'They have keys already, and only somebody with the right reveal learns whether those differ.'}
+        retired: {type: integer, description: They are left as they are.}
+    SimRow:
+      type: object
+      required: [line, sim-id, outcome, secrets, changes]
+      properties:
+        line: {type: integer}
+        sim-id: {type: string}
+        outcome: {type: string, enum: [new, changed, unchanged, hidden, retired]}
+        imsi: {type: string}
+        iccid: {type: string}
+        device: {type: string}
+        secrets: {type: array, description: Names of the secrets that the row has., items: {type: string}}
+        changes: {type: array, description: Names of the values that an existing card gets anew., items: {type: string}}

@@ -1,0 +1,209 @@
+# Metrics, dials and timelines. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+tags:
+  - {name: telemetry, description: 'Measurements, metrics, and what monitoring systems ask.'}
+
+paths:
+  /metrics:
+    get:
+      operationId: getMetrics
+      x-right: guarded-read
+      tags: [telemetry]
+      summary: Read the server's metrics
+      description: For those who may read /system/targets.
+      responses:
+        <<: *read
+        '403': {$ref: '#/components/responses/Denied'}
+        '200':
+          description: In the text format of Prometheus.
+          content:
+            text/plain: {schema: {type: string}}
+  /api/v1/service-discovery:
+    get:
+      operationId: discoverServices
+      x-right: known
+      tags: [telemetry]
+      summary: List what Prometheus is to scrape
+      responses:
+        <<: *read
+        '200':
+          description: As http_sd_configs wants it; only what the caller may read.
+          content:
+            application/json:
+              schema:
+                type: array
+                items:
+                  title: ScrapeGroup
+                  type: object
+                  required: [targets, labels]
+                  properties:
+                    targets: {type: array, items: {type: string}}
+                    labels: {type: object, additionalProperties: {type: string}}
+  /api/v1/proxy-auth:
+    get:
+      operationId: authorizeForProxy
+      x-right: guarded-read
+      tags: [telemetry]
+      summary: Say who the caller is, and whose measurements they may see
+      parameters:
+        - {name: enterprise, in: query, description: Only this one., schema: {type: string}}
+      responses:
+        <<: *read
+        '403': {$ref: '#/components/responses/Denied'}
+        '200':
+          description: The caller may see at least one enterprise.
+          headers:
+            X-Trimtab-User: {description: 'The name, percent-encoded.', schema: {type: string}}
+            X-Trimtab-Enterprises: {description: With commas between them., schema: {type: string}}
+          content:
+            application/json:
+              schema:
+                title: ProxyCaller
+                type: object
+                required: [name, enterprises]
+                properties:
+                  name: {type: string}
+                  enterprises: {type: array, items: {type: string}}
+  /api/v1/transactions/{index}/timeline:
+    parameters: *index
+    get:
+      operationId: getTimeline
+      x-right: known
+      tags: [transactions]
+      summary: Read how long each stage of a transaction took
+      responses:
+        <<: *read-one
+        '200':
+          description: There are no stages for a transaction that is old, or that another process has committed.
+          content:
+            application/json:
+              schema:
+                title: Timeline
+                type: object
+                required: [transaction, stages]
+                properties:
+                  transaction: {type: integer, format: int64}
+                  trace: {type: string, description: The id of its trace.}
+                  stages:
+                    type: array
+                    items:
+                      title: TimelineStage
+                      type: object
+                      required: [stage, time, start-ms, duration-ms]
+                      properties:
+                        stage: {type: string, enum: [authorize, queue, validate, commit, apply, request]}
+                        time: {type: string, format: date-time}
+                        start-ms: {type: number, description: After the start of the first stage.}
+                        duration-ms: {type: number}
+                        target: {type: string}
+                        backend: {type: string}
+                        outcome: {type: string, description: 'applied, refused, unreachable, or the status of a request.'}
+                        detail: {type: string, description: Method and host of a request.}
+  /api/v1/targets/{target}/dials:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: listDials
+      x-right: known
+      tags: [telemetry]
+      summary: List measurements with their age
+      parameters:
+        - {name: path, in: query, description: Only those at and below this node., schema: {type: string}}
+        - {name: lists, in: query, description: Whether also those in lists below it., schema: {type: boolean, default: true}}
+      responses:
+        <<: *read-one
+        '200':
+          description: At most 10,000 of those that the caller may read.
+          content:
+            application/json:
+              schema:
+                title: Dials
+                type: object
+                required: [dials, more]
+                properties:
+                  more: {type: boolean}
+                  dials:
+                    type: array
+                    items:
+                      title: Dial
+                      type: object
+                      required: [dial, path, status]
+                      properties:
+                        dial: {type: string}
+                        path: {type: string}
+                        status: {type: string, enum: [ok, unavailable, failed], description: How the last query went.}
+                        error: {type: string, description: Why this instance has failed although the query has not.}
+                        units: {type: string}
+                        value: {description: The last number or boolean that is known.}
+                        time: {type: string, format: date-time, description: When it was read.}
+                        age: {type: number, description: Seconds since then.}
+                        setting:
+                          title: DialSetting
+                          type: object
+                          required: [path, value]
+                          properties:
+                            path: {type: string}
+                            value: {type: string}
+  /api/v1/targets/{target}/dials/history:
+    parameters: [{$ref: '#/components/parameters/target'}]
+    get:
+      operationId: getDialHistory
+      x-right: known
+      tags: [telemetry]
+      summary: Read the past of one measurement
+      parameters:
+        - {name: path, in: query, required: true, description: The leaf., schema: {type: string}}
+        - {name: minutes, in: query, description: How far back., schema: {type: integer, minimum: 1, maximum: 10080, default: 60}}
+      responses:
+        <<: *read-one
+        '200':
+          description: About 120 points, the oldest first.
+          content:
+            application/json:
+              schema:
+                title: DialHistory
+                type: object
+                required: [path, points]
+                properties:
+                  path: {type: string}
+                  points:
+                    type: array
+                    items:
+                      title: DialPoint
+                      type: object
+                      required: [time, value]
+                      properties:
+                        time: {type: string, format: date-time}
+                        value: {type: number}
+  /api/v1/dials/{name}/preview:
+    parameters: [{name: name, in: path, required: true, description: Name of the dial., schema: {type: string}}]
+    post:
+      operationId: previewDial
+      x-right: administers
+      tags: [telemetry]
+      summary: Run the query of a dial that need not be committed
+      description: For administrators. An uncommitted address of Prometheus counts if the caller could commit it alone.
+      parameters: [{$ref: '#/components/parameters/change-set'}]
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: What Prometheus answers now.
+          content:
+            application/json:
+              schema:
+                title: DialPreview
+                type: object
+                required: [query, count, series]
+                properties:
+                  query: {type: string, description: As it was sent.}
+                  count: {type: integer, description: How many series have the dial's labels.}
+                  error: {type: string}
+                  series:
+                    description: At most 10 of them.
+                    type: array
+                    items:
+                      title: PreviewedSeries
+                      type: object
+                      required: [labels, value]
+                      properties:
+                        labels: {type: string}
+                        value: {type: number}
