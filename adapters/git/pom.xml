@@ -37,8 +37,8 @@
       <artifactId>bcpg-jdk18on</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -22,8 +22,8 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>

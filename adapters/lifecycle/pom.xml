@@ -30,8 +30,8 @@
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>

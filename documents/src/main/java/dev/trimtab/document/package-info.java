@@ -1,7 +1,7 @@
 /**
- * The one reader of the YAML 1.2 and JSON files that people write.
+ * Reads and prints YAML and JSON. No other module uses a YAML library.
  *
- * <p>It keeps each scalar as it was typed, with its line, so that the caller can let a model decide its type. Size, nesting and aliases
+ * <p>{@link DocumentReader} reads the files that people write. It keeps each scalar as it was typed, with its line, so that the caller can let a model decide its type. Size, nesting and aliases
  * are bounded. It knows no other module. Source: docs/adr/0038.
  */
 @NullMarked

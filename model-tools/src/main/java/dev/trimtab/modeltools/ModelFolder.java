@@ -2,6 +2,7 @@ package dev.trimtab.modeltools;
 
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Encodings;
+import dev.trimtab.engine.yang.YangOutline;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import java.io.IOException;
@@ -26,7 +27,7 @@ final class ModelFolder {
     private static final int FILES_MAX = 10_000;
     private static final int DEPTH_MAX = 20;
     private static final Pattern VERSION = Pattern.compile("(0|[1-9]\\d{0,8})(\\.(0|[1-9]\\d{0,8})){2}");
-    private static final Pattern USED = Pattern.compile("(?<![\\w.-])(?:import|include)\\s+[\"']?([A-Za-z_][\\w.-]*)");
+
     private static final List<String> COMMON = List.of("ietf-inet-types@2013-07-15", "ietf-yang-types@2013-07-15");
 
     private ModelFolder() {}
@@ -61,11 +62,7 @@ final class ModelFolder {
         sources.forEach(source -> known.put(module(source.fileName()), source));
         Deque<YangSource> open = new ArrayDeque<>(sources);
         while (!open.isEmpty()) {
-            List<String> used = USED.matcher(open.remove().text())
-                    .results()
-                    .map(match -> match.group(1))
-                    .toList();
-            for (String name : used) {
+            for (String name : YangOutline.dependencies(open.remove().text()).toList()) {
                 for (YangSource source :
                         known.containsKey(name) ? List.<YangSource>of() : library.getOrDefault(name, List.of())) {
                     known.put(name, source);

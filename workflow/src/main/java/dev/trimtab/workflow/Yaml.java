@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
+import dev.trimtab.document.Yaml11;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,11 +32,9 @@ record Yaml(int line, Kind kind, @Nullable JsonNode scalar, Map<String, Yaml> me
 
     /** Reads a text of one object. */
     static Yaml read(String text, Dialect dialect) throws FaultyDefinitionException {
-        if (dialect == Dialect.ORIGINAL) {
-            return OriginalYaml.read(text);
-        }
+
         try {
-            return of(READER.one(text));
+            return of(dialect == Dialect.ORIGINAL ? Yaml11.read(text) : READER.one(text));
         } catch (DocumentException e) {
             throw new FaultyDefinitionException(List.of(new Fault(e.line(), e.reason())));
         }

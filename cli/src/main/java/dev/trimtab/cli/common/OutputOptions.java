@@ -1,7 +1,7 @@
 package dev.trimtab.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.text.DocumentText;
+import dev.trimtab.document.DocumentText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.function.Supplier;

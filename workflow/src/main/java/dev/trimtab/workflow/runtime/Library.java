@@ -1,7 +1,8 @@
 package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.document.DocumentReader;
+import dev.trimtab.document.Encodings;
 import dev.trimtab.workflow.Definition;
 import dev.trimtab.workflow.FaultyDefinitionException;
 import dev.trimtab.workflow.Signature;
@@ -14,9 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /** What features add to the engine: functions, and workflows that run without being configured. Thread-safe. */
 public final class Library {
@@ -39,8 +37,10 @@ public final class Library {
      */
     public void add(URL file) {
         try (InputStream in = file.openStream()) {
-            Object document = new Yaml(new SafeConstructor(new LoaderOptions())).load(in);
-            JsonNode entry = new ObjectMapper().valueToTree(document).path("value");
+            JsonNode entry = DocumentReader.DEFAULT
+                    .one(Encodings.decode(in.readAllBytes()))
+                    .json()
+                    .path("value");
             String text = entry.path("definition").asText();
             byText.put(text, Workflow.of(Definition.load(text), entry));
         } catch (IOException e) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.document.KubernetesYaml;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +14,6 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * Reads and writes kubeconfig files. A kubeconfig can run programs, read files and name a proxy, so only the members that do none of
@@ -38,10 +36,7 @@ final class Kubeconfig {
      */
     static KubeConnection read(String text, @Nullable URI server, String what) throws BackendRefusedException {
         try {
-            JsonNode root = JSON.valueToTree(new Load(LoadSettings.builder()
-                            .setMaxAliasesForCollections(0)
-                            .build())
-                    .loadFromString(text));
+            JsonNode root = KubernetesYaml.kubeconfig(text);
             String only = root.path("contexts").size() == 1
                     ? root.at("/contexts/0/name").asText()
                     : "";
@@ -60,7 +55,7 @@ final class Kubeconfig {
                     user.path("token").asText(""),
                     decode(user.path(CERTIFICATE)),
                     decode(user.path(KEY)));
-        } catch (YamlEngineException | IllegalArgumentException | URISyntaxException _) {
+        } catch (IllegalArgumentException | URISyntaxException _) {
             throw new BackendRefusedException(what + " is malformed");
         }
     }

@@ -1,8 +1,8 @@
 package dev.trimtab.adapter.lifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.adapter.git.YamlText;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import dev.trimtab.document.edit.YamlText;
 import java.util.List;
 
 /** Flux's objects for the releases of one cluster. They are in Flux's namespace, and name the release's as their target. */

@@ -9,6 +9,7 @@ import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeConnection;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import dev.trimtab.document.KubernetesYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Helm 3 or 4 for all clusters of a target. A chart is fetched once, so that a wave does not overload its registry. Thread-safe. */
 final class Helm {
@@ -124,10 +124,10 @@ final class Helm {
 
     private static List<ObjectNode> crds(String printed) throws BackendRefusedException {
         try {
-            return Manifests.read(Manifests.separated(printed)).stream()
+            return KubernetesYaml.manifests(Manifests.separated(printed)).stream()
                     .filter(object -> object.path("kind").asText().equals(CRD.kind()))
                     .toList();
-        } catch (YamlEngineException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             throw new BackendRefusedException("the chart's CRDs cannot be read:  " + e.getMessage());
         }
     }

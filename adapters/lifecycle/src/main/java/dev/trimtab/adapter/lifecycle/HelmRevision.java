@@ -3,6 +3,7 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.document.KubernetesYaml;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,6 @@ import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * One revision of a release, read from the Secret in which Helm keeps it. A poll so needs no process.
@@ -52,7 +52,7 @@ record HelmRevision(
                     workloads(
                             release.path("manifest").asText(),
                             release.path("namespace").asText()));
-        } catch (IOException | IllegalArgumentException | DateTimeParseException | YamlEngineException _) {
+        } catch (IOException | IllegalArgumentException | DateTimeParseException _) {
             // Without the cause, which may quote secret values.
             throw new BackendRefusedException(
                     "Helm's Secret '" + secret.at("/metadata/name").asText() + "' cannot be read");
@@ -60,7 +60,7 @@ record HelmRevision(
     }
 
     private static List<Workload> workloads(String manifest, String namespace) {
-        return Manifests.read(manifest).stream()
+        return KubernetesYaml.manifests(manifest).stream()
                 .flatMap(object -> Workload.of(object, namespace).stream())
                 .toList();
     }

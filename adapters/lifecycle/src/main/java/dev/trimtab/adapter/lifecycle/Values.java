@@ -10,7 +10,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.common.collect.Maps;
-import dev.trimtab.plugin.lifecycle.ValuesYaml;
+import dev.trimtab.document.HelmValues;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ final class Values {
     private static final LoadingCache<JsonNode, ObjectNode> FILES = CacheBuilder.newBuilder()
             .weakKeys()
             .softValues()
-            .build(CacheLoader.from(file -> ValuesYaml.read(file.asText())));
+            .build(CacheLoader.from(file -> HelmValues.read(file.asText())));
 
     /** A secret value is a POJO node with its text. */
     private final ObjectNode merged = JSON.createObjectNode();
@@ -45,7 +45,7 @@ final class Values {
         var values = new Values();
         for (JsonNode layer : layers) {
             if (layer.isTextual()) {
-                ValuesYaml.merge(values.merged, file(layer));
+                HelmValues.merge(values.merged, file(layer));
             }
             layer.valueStream()
                     .sorted(Comparator.comparing(value -> value.path("path").asText()))
@@ -72,7 +72,7 @@ final class Values {
         for (String key : keys.reversed()) {
             content = JSON.createObjectNode().set(key, content);
         }
-        ValuesYaml.merge(merged, content);
+        HelmValues.merge(merged, content);
     }
 
     private static JsonNode content(JsonNode value) {
@@ -147,7 +147,7 @@ final class Values {
     /** Other values, with these secrets in the place of theirs. */
     ObjectNode putSecretsInto(JsonNode other) {
         ObjectNode result = other instanceof ObjectNode object ? object.deepCopy() : JSON.createObjectNode();
-        ValuesYaml.merge(result, secrets());
+        HelmValues.merge(result, secrets());
         return result;
     }
 

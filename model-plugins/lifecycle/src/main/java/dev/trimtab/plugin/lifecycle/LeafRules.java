@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.document.HelmValues;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.time.Instant;
@@ -47,7 +48,7 @@ final class LeafRules {
             }
             for (String file : entry.findValuesAsText("values-yaml")) {
                 try {
-                    ValuesYaml.read(file);
+                    HelmValues.read(file);
                 } catch (IllegalArgumentException e) {
                     report.accept("values-not-yaml", "Helm cannot read the values-yaml: " + e.getMessage() + ".");
                 }

@@ -1,6 +1,7 @@
 package dev.trimtab.engine.schema;
 
 import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.engine.yang.YangOutline;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.YangSource;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +25,15 @@ import org.opendaylight.yangtools.yang.model.api.Module;
  * Makes the schema of a model's annotations.
  *
  * <p>yangtools' trees hold only what a schema has, so a module of our own with a leaf for each annotation is added to the model's
- * sources before they are parsed. It is known from a look at their text which leaves are needed; what an annotation is, the
- * parsed model decides.
+ * sources before they are parsed. Their outline tells which leaves are needed; the parsed model
+ * gives the types.
  */
 final class AnnotationSchema {
     private static final String MODULE = "trimtab-annotations";
     private static final String CONTAINER = "annotations";
     private static final String LIST = "below";
     private static final String METADATA = "ietf-yang-metadata";
-    private static final String IDENTIFIER = "[\"']?([A-Za-z_][A-Za-z0-9_.-]*)[\"']?";
-    private static final Pattern PREFIX =
-            Pattern.compile("import\\s+[\"']?" + METADATA + "[\"']?\\s*\\{[^}]*?prefix\\s+" + IDENTIFIER);
-    private static final Pattern OWNER = Pattern.compile("(?:^|\\s)(?:module|belongs-to)\\s+" + IDENTIFIER + "\\s*\\{");
+    private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]*");
 
     private final EffectiveModelContext schema;
     private final ImplementedModules modules;
@@ -65,16 +62,18 @@ final class AnnotationSchema {
     }
 
     private static void addLeaves(String text, Set<String> leaves) {
-        Matcher owner = OWNER.matcher(text);
-        Matcher prefix = PREFIX.matcher(text);
-        if (owner.find() && prefix.find()) {
-            Matcher annotation = Pattern.compile(
-                            "\\b" + Pattern.quote(prefix.group(1)) + ":annotation\\s+" + IDENTIFIER)
-                    .matcher(text);
-            while (annotation.find()) {
-                leaves.add(leafName(owner.group(1), annotation.group(1)));
+        String owner = "";
+        String annotation = "";
+        for (YangOutline.Statement statement : YangOutline.statements(text).toList()) {
+            if (statement.is("module", "belongs-to")) {
+                owner = statement.argument();
+            } else if (statement.importedModule().equals(METADATA)) {
+                annotation = statement.argument() + ":annotation";
+            } else if (!annotation.isEmpty() && statement.is(annotation)) {
+                leaves.add(leafName(owner, statement.argument()));
             }
         }
+        leaves.removeIf(IDENTIFIER.asMatchPredicate().negate()); // the parser reports such a name in its own file
     }
 
     private static String leafName(String module, String annotation) {
@@ -139,7 +138,7 @@ final class AnnotationSchema {
             String owner = modules.name(annotation.getModule());
             String name = annotation.getLocalName();
             DataSchemaNode leaf = container.dataChildByName(QName.create(parent.qname(), leafName(owner, name)));
-            if (leaf != null) { // what the look at the text missed is refused as unknown
+            if (leaf != null) { // what the outline missed is refused as unknown
                 LeafType type = types.of(statement.getTypeDefinition(), annotation.getModule());
                 leaves.add(leaf(parent, leaf, name, owner, owner + ":" + name, type));
             }

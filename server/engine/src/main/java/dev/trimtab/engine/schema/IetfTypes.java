@@ -1,38 +1,33 @@
 package dev.trimtab.engine.schema;
 
+import dev.trimtab.engine.yang.YangOutline;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** The type modules of RFC 6991, {@code trimtab-constraints} and {@code trimtab-service}. They come with the program, for models that import them and do not bring their own. */
 final class IetfTypes {
-    private static final List<String> MODULES = List.of("ietf-inet-types", "ietf-yang-types");
-    private static final String REVISION = "2013-07-15";
-    private static final String SERVICE = "trimtab-service";
+    private static final List<Bundled> BUNDLED = List.of(
+            new Bundled("META-INF/yang", "ietf-inet-types", "@2013-07-15"),
+            new Bundled("META-INF/yang", "ietf-yang-types", "@2013-07-15"),
+            new Bundled("yang/constraints/1.0.0", ConstraintStatement.MODULE, ""),
+            new Bundled("yang/service/1.0.0", "trimtab-service", ""));
+
+    private record Bundled(String folder, String name, String revision) {}
 
     private IetfTypes() {}
 
     static ModelDescription addTo(ModelDescription model) {
         List<YangSource> sources = new ArrayList<>(model.sources());
-        for (String module : MODULES) {
-            if (lacks(model, module)) {
-                sources.addAll(new YangResources(IetfTypes.class.getClassLoader())
-                        .imported("META-INF/yang", module + "@" + REVISION)
+        var resources = new YangResources(IetfTypes.class.getClassLoader());
+        for (Bundled module : BUNDLED) {
+            if (lacks(model, module.name())) {
+                sources.addAll(resources
+                        .imported(module.folder(), module.name() + module.revision())
                         .sources());
             }
-        }
-        if (lacks(model, ConstraintStatement.MODULE)) {
-            sources.addAll(new YangResources(IetfTypes.class.getClassLoader())
-                    .imported("yang/constraints/1.0.0", ConstraintStatement.MODULE)
-                    .sources());
-        }
-        if (lacks(model, SERVICE)) {
-            sources.addAll(new YangResources(IetfTypes.class.getClassLoader())
-                    .imported("yang/service/1.0.0", SERVICE)
-                    .sources());
         }
         return sources.size() == model.sources().size() ? model : model.withSources(sources);
     }
@@ -46,9 +41,12 @@ final class IetfTypes {
     }
 
     private static boolean has(ModelDescription model, String keyword, String module) {
-        Pattern statement = Pattern.compile(keyword + "\\s++[\"']?" + module + "[\"']?\\s*+[{/]");
         return model.sources().stream()
-                .anyMatch(source -> source.text().contains(module)
-                        && statement.matcher(source.text()).find());
+                .map(YangSource::text)
+                .filter(text -> text.contains(module))
+                .anyMatch(text -> YangOutline.statements(text)
+                        .limit(keyword.equals("module") ? 1 : Long.MAX_VALUE)
+                        .anyMatch(statement ->
+                                statement.is(keyword) && statement.argument().equals(module)));
     }
 }

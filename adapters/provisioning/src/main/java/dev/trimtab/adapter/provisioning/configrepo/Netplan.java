@@ -2,12 +2,12 @@ package dev.trimtab.adapter.provisioning.configrepo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.adapter.git.YamlText;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.provisioning.configrepo.Site.Address;
 import dev.trimtab.adapter.provisioning.configrepo.Site.Family;
 import dev.trimtab.adapter.provisioning.configrepo.Site.Host;
 import dev.trimtab.adapter.provisioning.configrepo.Site.Interface;
+import dev.trimtab.document.edit.YamlText;
 import dev.trimtab.engine.type.IpPrefix;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -5,12 +5,11 @@ import static dev.trimtab.adapter.provisioning.configrepo.SharedFiles.THEIRS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.adapter.git.YamlEditor;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.document.edit.InvalidYamlException;
+import dev.trimtab.document.edit.YamlEditor;
 import java.util.ArrayList;
 import java.util.List;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * Sets keys in a YAML file of Ansible variables that people edit, and keeps all their other bytes. Source: ADR 57.
@@ -47,7 +46,7 @@ final class YamlMerge {
             return text;
         } catch (IllegalArgumentException e) {
             throw refusal(String.valueOf(e.getMessage()));
-        } catch (YamlEngineException _) {
+        } catch (InvalidYamlException _) {
             throw refusal(ANCHORS); // an alias has lost its anchor
         }
     }
@@ -76,13 +75,8 @@ final class YamlMerge {
         try {
             JsonNode content = YamlEditor.content(text);
             return content.isNull() ? Members.object() : content;
-        } catch (MarkedYamlEngineException e) { // its message quotes the file, which may have secrets
-            throw refusal("it is not valid YAML"
-                    + e.getProblemMark()
-                            .map(mark -> " in line " + (mark.getLine() + 1))
-                            .orElse(""));
-        } catch (YamlEngineException e) {
-            throw refusal("it is not valid YAML, or too large: " + e.getMessage());
+        } catch (InvalidYamlException e) {
+            throw refusal(String.valueOf(e.getMessage()));
         }
     }
 

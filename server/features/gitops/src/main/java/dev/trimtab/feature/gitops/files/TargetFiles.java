@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.trimtab.adapter.git.YamlEditor;
-import dev.trimtab.adapter.git.YamlText;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
+import dev.trimtab.document.edit.InvalidYamlException;
+import dev.trimtab.document.edit.YamlEditor;
+import dev.trimtab.document.edit.YamlText;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -25,7 +26,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** The files of one target in a folder or a commit. They are read when they are asked for. */
 public final class TargetFiles {
@@ -293,7 +293,7 @@ public final class TargetFiles {
                             && got.references().equals(wanted.references())
                     ? edited
                     : anew;
-        } catch (YamlEngineException | DocumentException | FileException _) {
+        } catch (InvalidYamlException | DocumentException | FileException _) {
             return anew; // JSON can have what YAML cannot, such as tabs
         }
     }

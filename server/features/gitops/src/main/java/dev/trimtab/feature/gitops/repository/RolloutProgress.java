@@ -2,11 +2,11 @@ package dev.trimtab.feature.gitops.repository;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.access.identity.Account;
-import dev.trimtab.adapter.git.YamlText;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
+import dev.trimtab.document.edit.YamlText;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.FileText;

@@ -32,9 +32,9 @@ public final class ModelDownload {
     private final List<String> warnings = new ArrayList<>();
     private long characters;
 
-    private record Source(DeviceModule module, String text, YangOutline outline) {
+    private record Source(DeviceModule module, String text, ModuleLinks links) {
         boolean isImplemented() {
-            return module.isImplemented() && !outline.isSubmodule();
+            return module.isImplemented() && !links.isSubmodule();
         }
     }
 
@@ -69,7 +69,7 @@ public final class ModelDownload {
                         .put("file-name", file)
                         .put("text", source.text())
                         .put("implemented", source.isImplemented());
-                if (!source.outline().isSubmodule()) {
+                if (!source.links().isSubmodule()) {
                     features.computeIfAbsent(name, _ -> new TreeSet<>())
                             .addAll(source.module().features());
                 }
@@ -109,9 +109,9 @@ public final class ModelDownload {
             if (characters > bounds.charactersMax()) {
                 throw new IOException("it has more than " + bounds.charactersMax() + " characters of YANG");
             }
-            var source = new Source(module, text, YangOutline.of(text));
+            var source = new Source(module, text, ModuleLinks.of(text));
             sources.merge(module.fileName(), source, (first, second) -> first.isImplemented() ? first : second);
-            return source.outline().needs();
+            return source.links().needs();
         } catch (RpcException e) {
             warnings.add("the device does not give its module " + module.name() + ": " + e.getMessage());
             return Set.of();
@@ -123,12 +123,12 @@ public final class ModelDownload {
         Set<String> present = new HashSet<>(Set.of("ietf-inet-types", "ietf-yang-types"));
         sources.values().forEach(source -> present.add(source.module().name()));
         List<Source> incomplete = sources.values().stream()
-                .filter(source -> !present.containsAll(source.outline().needs()))
+                .filter(source -> !present.containsAll(source.links().needs()))
                 .toList();
         if (!incomplete.isEmpty()) {
             warnings.add("left out for lack of "
                     + incomplete.stream()
-                            .flatMap(source -> source.outline().needs().stream())
+                            .flatMap(source -> source.links().needs().stream())
                             .filter(name -> !present.contains(name))
                             .distinct()
                             .collect(Collectors.joining(", "))
@@ -168,7 +168,7 @@ public final class ModelDownload {
         while (hasGrown) {
             hasGrown = all.addAll(sources.values().stream()
                     .filter(source -> all.contains(source.module().name()))
-                    .flatMap(source -> source.outline().needs().stream())
+                    .flatMap(source -> source.links().needs().stream())
                     .toList());
             List<String> implemented = sources.values().stream()
                     .filter(Source::isImplemented)
@@ -177,7 +177,7 @@ public final class ModelDownload {
                     .toList();
             hasGrown |= all.addAll(sources.values().stream()
                     .filter(source -> source.isImplemented()
-                            && !Collections.disjoint(source.outline().deviated(), implemented))
+                            && !Collections.disjoint(source.links().deviated(), implemented))
                     .map(source -> source.module().name())
                     .toList());
         }

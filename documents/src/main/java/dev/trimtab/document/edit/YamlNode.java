@@ -1,4 +1,4 @@
-package dev.trimtab.adapter.git;
+package dev.trimtab.document.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -19,6 +19,7 @@ import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -36,15 +37,24 @@ record YamlNode(NodeEvent event, int start, int end, List<YamlNode> children, in
     /** The library copies its buffer for each piece of a long scalar. */
     private static final int BUFFER_MAX = 1 << 20;
 
-    /** The one document of a text; null if it has none. Anything else is a {@link YamlEngineException}. */
+    /** The one document of a text; null if it has none. Anything else is an {@link InvalidYamlException}. */
     static @Nullable YamlNode of(String text) {
-        var reader = new Reader(text);
+        try {
+            return document(new Reader(text));
+        } catch (MarkedYamlEngineException e) {
+            throw new InvalidYamlException(e);
+        } catch (YamlEngineException e) {
+            throw new InvalidYamlException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static @Nullable YamlNode document(Reader reader) {
         YamlNode root = null;
         while (reader.events.hasNext()) {
             if (reader.events.next() instanceof NodeEvent event) {
                 YamlNode next = reader.node(event, 1);
                 if (root != null && !root.isEmpty() && !next.isEmpty()) {
-                    throw new YamlEngineException("a second document begins");
+                    throw new InvalidYamlException("a second document begins");
                 }
                 root = root == null || root.isEmpty() ? next : root;
             }
@@ -124,7 +134,7 @@ record YamlNode(NodeEvent event, int start, int end, List<YamlNode> children, in
             if (event instanceof AliasEvent alias) {
                 YamlNode anchor = anchors.get(alias.getAlias().getValue());
                 if (anchor == null) {
-                    throw new YamlEngineException("an alias has no anchor");
+                    throw new InvalidYamlException("an alias has no anchor");
                 }
                 return new YamlNode(event, start, end(event), List.of(anchor), anchor.size);
             }
@@ -153,7 +163,7 @@ record YamlNode(NodeEvent event, int start, int end, List<YamlNode> children, in
 
         private YamlNode collection(CollectionStartEvent event, int start, int depth) {
             if (depth > DEPTH_MAX) {
-                throw new YamlEngineException("it has more than " + DEPTH_MAX + " levels");
+                throw new InvalidYamlException("it has more than " + DEPTH_MAX + " levels");
             }
             int first = event instanceof MappingStartEvent ? end(event) : text.lastIndexOf('-', end(event));
             List<YamlNode> children = new ArrayList<>();

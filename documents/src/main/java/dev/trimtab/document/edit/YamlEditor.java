@@ -1,10 +1,10 @@
-package dev.trimtab.adapter.git;
+package dev.trimtab.document.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.adapter.git.YamlLayout.Entry;
-import dev.trimtab.adapter.git.YamlLayout.Written;
+import dev.trimtab.document.edit.YamlLayout.Entry;
+import dev.trimtab.document.edit.YamlLayout.Written;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,11 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.events.SequenceStartEvent;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * Changes a text of YAML in place, so that the comments, the layout, the anchors and the aliases that people gave it stay. All methods
- * throw {@link YamlEngineException} for a text that is no YAML. Callers read the result again before they use it.
+ * throw {@link InvalidYamlException} for a text that is no YAML. Callers read the result again before they use it.
  */
 public final class YamlEditor {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -95,7 +94,7 @@ public final class YamlEditor {
     public static JsonNode content(String text) {
         YamlNode root = new YamlLayout(text).root();
         if (root != null && root.size() > NODES_MAX) {
-            throw new YamlEngineException("it has more than " + NODES_MAX + " values");
+            throw new InvalidYamlException("it has more than " + NODES_MAX + " values");
         }
         return root == null ? JSON.nullNode() : root.json();
     }

@@ -1,4 +1,4 @@
-package dev.trimtab.plugin.lifecycle;
+package dev.trimtab.document;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Reads a {@code values.yaml} as Helm does: YAML 1.1 with merge keys, where the last of equal keys wins and documents are merged. */
-public final class ValuesYaml {
+public final class HelmValues {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final int DEPTH_MAX = 100;
 
@@ -34,7 +34,7 @@ public final class ValuesYaml {
 
     private record Anchored(JsonNode node, long characters, int depth) {}
 
-    private ValuesYaml(String text) {
+    private HelmValues(String text) {
         // The parser fails where its buffer ends inside a surrogate pair.
         var settings = LoadSettings.builder().setBufferSize(text.length() + 1).build();
         events = new Parse(settings).parseString(text).iterator();
@@ -47,7 +47,7 @@ public final class ValuesYaml {
      */
     public static ObjectNode read(String text) {
         try {
-            return new ValuesYaml(text).documents();
+            return new HelmValues(text).documents();
         } catch (MarkedYamlEngineException e) {
             throw new IllegalArgumentException(
                     "line " + (e.getProblemMark().map(Mark::getLine).orElse(0) + 1) + ": " + e.getProblem(), e);
@@ -94,7 +94,7 @@ public final class ValuesYaml {
         count(start, start instanceof ScalarEvent scalar ? scalar.getValue().length() + 1 : 1, depth);
         JsonNode node = switch (start) {
             case ScalarEvent scalar ->
-                YamlScalars.of(scalar).orElseThrow(() -> wrong(start, "Helm cannot take this value"));
+                HelmScalars.of(scalar).orElseThrow(() -> wrong(start, "Helm cannot take this value"));
             case MappingStartEvent _ -> mapping(depth + 1);
             default -> sequence(depth + 1);
         };

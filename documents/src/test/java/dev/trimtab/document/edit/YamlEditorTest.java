@@ -1,4 +1,4 @@
-package dev.trimtab.adapter.git;
+package dev.trimtab.document.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.trimtab.plugin.lifecycle;
+package dev.trimtab.document;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BigIntegerNode;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 
 /** The types of scalars as Helm's YAML library finds them: {@code yes} is true, {@code 0644} is 420, and a date is a text. */
-final class YamlScalars {
+final class HelmScalars {
     private static final String TAG = "tag:yaml.org,2002:";
     private static final int NUMBER_CHARACTERS_MAX = 400;
     private static final Pattern NULL = Pattern.compile("|~|null|Null|NULL");
@@ -29,7 +29,7 @@ final class YamlScalars {
     private static final List<Integer> RADIXES = List.of(16, 8, 2, 10);
     private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]{1,4})?");
 
-    private YamlScalars() {}
+    private HelmScalars() {}
 
     /** Empty for what Helm refuses: infinity, and a value that is not of the type in its tag. */
     static Optional<JsonNode> of(ScalarEvent scalar) {

@@ -1,4 +1,4 @@
-package dev.trimtab.adapter.git;
+package dev.trimtab.document.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

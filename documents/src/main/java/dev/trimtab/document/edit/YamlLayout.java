@@ -1,4 +1,4 @@
-package dev.trimtab.adapter.git;
+package dev.trimtab.document.edit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -39,7 +39,8 @@ final class YamlLayout {
         root = YamlNode.of(text);
     }
 
-    @Nullable YamlNode root() {
+    @Nullable
+    YamlNode root() {
         return root;
     }
 

@@ -1,4 +1,4 @@
-package dev.trimtab.adapter.git;
+package dev.trimtab.document.edit;
 
 import java.util.ArrayList;
 import java.util.List;

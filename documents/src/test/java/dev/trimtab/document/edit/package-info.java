@@ -1,0 +1,4 @@
+@NullMarked
+package dev.trimtab.document.edit;
+
+import org.jspecify.annotations.NullMarked;
