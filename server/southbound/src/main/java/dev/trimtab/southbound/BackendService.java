@@ -86,7 +86,7 @@ public final class BackendService {
         List<TargetResult> shown = new HiddenResults(commit).of(results, missing);
         for (TargetResult result : shown) {
             if (undoing != null && result.wasRefused()) {
-                throw transactions.undo(undoing, result).asException();
+                throw transactions.rollbacks().undo(undoing, result).asException();
             }
         }
         return new Awaited(shown, missing.isEmpty());

@@ -126,7 +126,7 @@ class DestructiveChangeTest {
     void onlyAnUndoIsMarkedAsOne() {
         long index = server.commit(update(SHOP, "/item[name=ink]/price", "1")).index();
         awaitApplied(2);
-        server.service().rollBack(ADMIN, index, "", false);
+        server.service().rollbacks().rollBack(ADMIN, index, "", false);
         awaitApplied(3);
         server.commit(DELETE_PEN);
         awaitApplied(4);

@@ -236,7 +236,7 @@ class EvidenceTest {
         TargetResult refusal = result(manyRules());
         assertThat(refusal.message()).contains("parts and refused the next");
         assertThat(device.configuration()).contains("\"r0\"");
-        long undo = server.service().undo(TestServer.ADMIN, refusal).undoneBy();
+        long undo = server.service().rollbacks().undo(TestServer.ADMIN, refusal).undoneBy();
 
         await().atMost(LONG).until(() -> rules(device.configuration()).isEmpty());
         await().untilAsserted(() -> assertThat(new Outcomes(server.store(), _ -> Set.of())

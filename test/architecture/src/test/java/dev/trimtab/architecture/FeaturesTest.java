@@ -15,6 +15,7 @@ import dev.trimtab.core.authz.Principal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -96,7 +97,7 @@ class FeaturesTest {
             .dependOnClassesThat()
             .belongToAnyOf(Platform.class);
 
-    /** Whoever is exempt from a check is so by the table in {@code Check}, not by how they signed in. */
+    /** Whoever is exempt from a check is so by the table in {@code Source}, not by how they signed in. */
     @ArchTest
     static final ArchRule CHECKS_DO_NOT_ASK_FOR_THE_METHOD_OF_A_PRINCIPAL = noClasses()
             .that()
@@ -106,19 +107,36 @@ class FeaturesTest {
             .orShould()
             .callMethod(Principal.class, "origin");
 
+    @ArchTest
+    static void onlyTheTableSaysWhatFollowsFromASource(JavaClasses unused) throws IOException {
+        assertThat(linesOf(
+                        Pattern.compile("[=!]= Source\\.|equals\\(Source\\.|switch \\(.*\\bsource\\b"),
+                        "server",
+                        "workflow"))
+                .isEmpty();
+    }
+
     /** Names are strings, which the classes' dependencies do not show. */
     @ArchTest
     static void genericCodeNamesNoModel(JavaClasses unused) throws IOException {
+        assertThat(linesOf(NAMED, GENERIC.toArray(String[]::new))).isEmpty();
+    }
+
+    /** The lines of the main source below some folders that match. */
+    private static List<String> linesOf(Pattern pattern, String... folders) throws IOException {
         // Not a constant: Maven loads this class before it sets the property, to find the tests.
         Path home = Path.of(System.getProperty("trimtab.home"));
-        for (String module : GENERIC) {
-            try (Stream<Path> files = Files.walk(home.resolve(module).resolve("src/main/java"))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    assertThat(Files.readAllLines(file).stream().filter(NAMED.asPredicate()))
-                            .as("%s", file)
-                            .isEmpty();
+        List<String> found = new ArrayList<>();
+        for (String folder : folders) {
+            try (Stream<Path> files = Files.walk(home.resolve(folder))) {
+                for (Path file : files.filter(one -> one.toString().matches(".*/src/main/java/.*\\.java"))
+                        .toList()) {
+                    Files.readAllLines(file).stream()
+                            .filter(pattern.asPredicate())
+                            .forEach(line -> found.add(file + ": " + line));
                 }
             }
         }
+        return found;
     }
 }

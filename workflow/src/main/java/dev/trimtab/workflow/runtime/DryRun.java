@@ -68,7 +68,7 @@ final class DryRun {
                 transactions,
                 assumed,
                 state,
-                preview == null ? List.of() : parts.transactions().effects(asking, preview));
+                preview == null ? List.of() : parts.transactions().previews().effects(asking, preview));
     }
 
     private Engine.Answer answer(Effect effect) throws ProblemException {
@@ -146,8 +146,9 @@ final class DryRun {
         }
         int before = operations.size();
         operations.addAll(Configurations.operations(change));
-        Preview next =
-                parts.transactions().preview(new Command(workflow.principal(), operations, "", "", Map.of(), true));
+        Preview next = parts.transactions()
+                .previews()
+                .preview(new Command(workflow.principal(), operations, "", "", Map.of(), true));
         List<Mistake> mistakes =
                 Stream.concat(next.refused().stream(), next.broken().stream()).toList();
         if (!mistakes.isEmpty()) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.RollbackCommand;
@@ -377,7 +378,7 @@ final class InstanceExecutor {
                         "",
                         Configurations.revisions(change.revisions()),
                         false)
-                : parts.transactions().undoing(rollback(principal, change.undone(), comment));
+                : parts.transactions().rollbacks().undoing(rollback(principal, change.undone(), comment));
         return new Command(
                         principal,
                         wanted.operations(),
@@ -386,7 +387,7 @@ final class InstanceExecutor {
                         wanted.expected(),
                         false,
                         instances.replacement(kept, made),
-                        isUndo ? Command.Undo.REQUESTED : wanted.undo())
+                        isUndo ? Source.WORKFLOW_UNDO : wanted.source())
                 .undoing(wanted.undone());
     }
 
@@ -402,7 +403,7 @@ final class InstanceExecutor {
                         && undone.idempotencyKey()
                                 .text()
                                 .startsWith(kept.instance().id() + "/")
-                ? RollbackCommand.automatic(principal, index, comment)
+                ? RollbackCommand.automatic(Source.COMPENSATION, principal, index, comment)
                 : new RollbackCommand(principal, index, comment, "", false);
     }
 

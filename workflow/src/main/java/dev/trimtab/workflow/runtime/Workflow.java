@@ -3,7 +3,9 @@ package dev.trimtab.workflow.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.admission.StopValue;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -20,6 +22,9 @@ import java.util.Set;
  * @param settings by their names
  */
 public record Workflow(Definition definition, boolean enabled, Set<String> groups, JsonNode settings) {
+    public static final StopValue DISABLED =
+            new StopValue(RulePattern.parse("/system/workflows/workflow/enabled"), "false");
+
     static final Path LIST = Path.parse("/system/workflows/workflow");
 
     /** Names one version of a workflow. */

@@ -4,8 +4,9 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.candidate.Guesses;
@@ -14,7 +15,6 @@ import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.command.BlockedException;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.CanonicalPaths;
@@ -90,7 +90,7 @@ record ClaimProtection(ClaimIndex claims, Authorizer authorizer) {
     private Verdict refuse(Write write, List<Hit> hits) {
         Hit first = hits.getFirst();
         // The server's own refusals are shown in a target's state, whose readers may not know the instance.
-        String owner = write.source() == Source.SERVER
+        String owner = write.source().is(Trait.PUBLIC_ERRORS)
                 ? "a service instance"
                 : first.claim().by().instance().describe(write.command().principal(), authorizer);
         return new Verdict.Deny(new BlockedException(

@@ -3,6 +3,7 @@ package dev.trimtab.access.ownership;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 public final class Overrides {
 
     private static final Instant NEVER = Instant.parse("9999-12-31T00:00:00Z");
-    private static final Place BINDINGS = new Place(Path.parse("/system/bindings"));
+    private static final RulePattern BINDINGS = new RulePattern(Path.parse("/system/bindings"));
     private static final int COUNT_MAX = 200;
     private static final int TEXT_MAX = 1000;
     private static final Duration DURATION_MAX = Duration.ofDays(30);
@@ -40,7 +41,7 @@ public final class Overrides {
      *
      * @param hasMarks false if 0.4.0 began it, which did not store the nodes that people changed under it
      */
-    public record Entry(TargetId target, Place place, String by, String reason, Instant until, boolean hasMarks) {
+    public record Entry(TargetId target, RulePattern place, String by, String reason, Instant until, boolean hasMarks) {
         /** Whether it keeps a loop paused or a workflow disabled. No commit ends that: it may be older than the stop. */
         public boolean isPause() {
             return until.equals(NEVER) && !isRemoval();
@@ -68,7 +69,7 @@ public final class Overrides {
         private static Entry of(JsonNode json) {
             return new Entry(
                     new TargetId(json.path("target").asText()),
-                    new Place(Path.parse(json.path("path").asText())),
+                    new RulePattern(Path.parse(json.path("path").asText())),
                     json.path("by").asText(),
                     json.path("reason").asText(),
                     Instant.parse(json.path("until").asText()),
@@ -120,7 +121,7 @@ public final class Overrides {
     }
 
     /** The record that keeps a stop at a place of {@code system}. */
-    public RecordChange beginStop(Place place, String by) {
+    public RecordChange beginStop(RulePattern place, String by) {
         return stops.change(
                 place.toString(),
                 new Entry(
@@ -150,7 +151,7 @@ public final class Overrides {
     }
 
     /** Begins an override, in place of an earlier one at the same place. */
-    synchronized Entry begin(TargetId target, Place place, String by, String reason, Duration duration) {
+    synchronized Entry begin(TargetId target, RulePattern place, String by, String reason, Duration duration) {
         if (reason.isBlank() || reason.length() > TEXT_MAX || place.toString().length() > TEXT_MAX) {
             throw new Failure.Malformed(
                             Path.ROOT,
@@ -173,7 +174,7 @@ public final class Overrides {
         return entry;
     }
 
-    synchronized void end(TargetId target, Place place) {
+    synchronized void end(TargetId target, RulePattern place) {
         List<Entry> next = without(target, place);
         if (next.size() < timed().size()) {
             timed.put(Table.ONLY, next);
@@ -185,7 +186,7 @@ public final class Overrides {
         }
     }
 
-    private List<Entry> without(TargetId target, Place place) {
+    private List<Entry> without(TargetId target, RulePattern place) {
         return timed().stream()
                 .filter(entry ->
                         !(entry.target().equals(target) && entry.place().equals(place)))

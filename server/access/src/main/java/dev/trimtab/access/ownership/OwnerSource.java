@@ -6,6 +6,7 @@ import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
@@ -32,7 +33,7 @@ public interface OwnerSource {
     default void describe(VisibleTarget target, Path path, ObjectNode view) {}
 
     /** The leaves of a target that get a value from the server if they have none. */
-    default List<Place> allocated(TargetId target) {
+    default List<RulePattern> allocated(TargetId target) {
         return List.of();
     }
 

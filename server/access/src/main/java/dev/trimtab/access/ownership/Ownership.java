@@ -5,6 +5,7 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
@@ -56,7 +57,7 @@ public final class Ownership {
     }
 
     /** The leaves of a target that get a value from the server if they have none. */
-    public List<Place> allocated(TargetId target) {
+    public List<RulePattern> allocated(TargetId target) {
         return sources.get().stream()
                 .flatMap(source -> source.allocated(target).stream())
                 .toList();
@@ -119,7 +120,7 @@ public final class Ownership {
     public Overrides.Entry override(Principal principal, TargetId target, Path path, String reason, Duration duration) {
         TargetSnapshot snapshot =
                 reads.read(principal, Action.READ, target).view().snapshot();
-        Place place = overridable(principal, snapshot, path);
+        RulePattern place = overridable(principal, snapshot, path);
         if (!byRules(target, place.path()).contains(Owner.GIT)
                 && claims(snapshot)
                         .within(Path.ROOT)
@@ -137,14 +138,14 @@ public final class Ownership {
         overrides.end(target, overridable(principal, snapshot, path));
     }
 
-    private Place overridable(Principal principal, TargetSnapshot snapshot, Path path) {
+    private RulePattern overridable(Principal principal, TargetSnapshot snapshot, Path path) {
         requireAdministrator(principal, "override the owner of a value");
         if (path.hasWildcard() || snapshot.model().root().descendant(path).isEmpty()) {
             throw new Failure.UnknownNode(
                             path, "the model has no node " + path + "; leave out the keys to name all entries")
                     .asException();
         }
-        return new Place(snapshot.canonical(path));
+        return new RulePattern(snapshot.canonical(path));
     }
 
     /** Refuses whoever may not change who owns what. */

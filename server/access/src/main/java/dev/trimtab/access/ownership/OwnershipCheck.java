@@ -4,7 +4,7 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;

@@ -4,6 +4,7 @@ import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.StopValue;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.port.action.Actions;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -23,6 +24,11 @@ import java.util.Optional;
 public interface Feature extends RestExtension, AutoCloseable {
     /** Its rules on who may change what. They are in force before the first request. */
     default List<AdmissionCheck> checks() {
+        return List.of();
+    }
+
+    /** Its settings that stop automation. */
+    default List<StopValue> stops() {
         return List.of();
     }
 

@@ -10,6 +10,7 @@ import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.runtime.Workflow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +31,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
             makers.forEach(maker -> add(parts.keep(maker.apply(platform))));
             var checks = new ArrayList<>(List.of(platform.ownership().check()));
             checks.addAll(gather(Feature::checks));
+            var stops = new ArrayList<>(List.of(Workflow.DISABLED));
+            stops.addAll(gather(Feature::stops));
             platform.transactions()
-                    .extend(new CommitPorts(checks, atMostOne(Feature::renderer), gather(Feature::commitObservers)));
+                    .extend(new CommitPorts(
+                            checks, stops, atMostOne(Feature::renderer), gather(Feature::commitObservers)));
             all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::metrics)::run));
         } catch (RuntimeException e) {
             parts.close();

@@ -2,8 +2,8 @@ package dev.trimtab.api.sequence;
 
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
@@ -42,8 +42,8 @@ final class PeopleSteps implements Steps {
                 .verb("delete", step -> world.commit(new Operation.Delete(step.target(), step.path())))
                 .verb("delete-and-set", this::deleteAndSet)
                 .draw("merge $write", "merge $write", "delete $removal");
-        verbs.verb("undo", step -> undo(step, Command.Undo.REQUESTED))
-                .verb("undo-refused", step -> undo(step, Command.Undo.AUTOMATIC))
+        verbs.verb("undo", step -> undo(step, Source.CLIENT_UNDO))
+                .verb("undo-refused", step -> undo(step, Source.REFUSAL_UNDO))
                 .draw("undo 1", "undo 2", "undo 3", "undo-refused 1");
         verbs.verb(
                         "pending",
@@ -112,11 +112,12 @@ final class PeopleSteps implements Steps {
     }
 
     /** {@code undo N} undoes the N-th newest transaction; {@code undo-refused N} does so as if a backend had refused it. */
-    private void undo(Step step, Command.Undo kind) {
+    private void undo(Step step, Source kind) {
         long index = world.platform().store().lastIndex() + 1 - Long.parseLong(step.word(1));
         if (index > world.lastOfSetup()) {
             world.commit(world.platform()
                     .transactions()
+                    .rollbacks()
                     .undoing(new RollbackCommand(World.ANN, index, "", "", false, kind)));
         }
     }

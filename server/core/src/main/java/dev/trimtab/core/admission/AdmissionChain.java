@@ -1,16 +1,15 @@
 package dev.trimtab.core.admission;
 
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Catalogs;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,29 +22,16 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 /** Runs the checks in the order that {@link Check} declares, whenever they were added. Thread-safe. */
 public final class AdmissionChain {
     private final Targets targets;
-    private final Stops stops;
+    private volatile Stops stops;
     private final MemoryCheck memory;
     private volatile List<AdmissionCheck> checks = List.of();
 
     /** The objections to a change, and the records to commit with it if there is none. */
     public record Decision(List<RecordChange> records, List<Objection> objections) {}
 
-    /** Carries the objection to a command to its caller's thread, which calls {@link #answer}. */
-    public static final class NotAdmittedException extends FailureException {
-        private static final long serialVersionUID = 1;
-
-        private final transient Objection objection;
-
-        public NotAdmittedException(Objection objection) {
-            super(new Failure.FailedPrecondition(
-                    "the check " + objection.check().word() + " objects"));
-            this.objection = objection;
-        }
-    }
-
     public AdmissionChain(Catalogs catalogs, Targets targets) {
         this.targets = targets;
-        this.stops = new Stops(catalogs.authorizer());
+        this.stops = new Stops(catalogs.authorizer(), List.of());
         add(new RulePathCheck(catalogs.models(), this::rules));
         this.memory = new MemoryCheck(catalogs.targets());
         add(memory);
@@ -53,6 +39,11 @@ public final class AdmissionChain {
 
     public MemoryCheck memory() {
         return memory;
+    }
+
+    public void extend(List<AdmissionCheck> more, List<StopValue> values) {
+        more.forEach(this::add);
+        stops = new Stops(stops.authorizer(), values);
     }
 
     /** Every later command has to pass it. */
@@ -80,7 +71,7 @@ public final class AdmissionChain {
         candidate.parts().forEach((_, part) -> part.rendered().ifPresent(output -> records.addAll(output.records())));
         List<Objection> objections = new ArrayList<>();
         for (AdmissionCheck check : checks) {
-            switch (check.place().appliesTo(source) ? ask(check, write) : Verdict.ALLOW) {
+            switch (source.mustPass(check.place()) ? ask(check, write) : Verdict.ALLOW) {
                 case Verdict.Allow(List<RecordChange> more) -> records.addAll(more);
                 case Verdict.Deny(FailureException refusal) ->
                     objections.add(new Objection.Denial(check.place(), refusal));
@@ -102,8 +93,8 @@ public final class AdmissionChain {
     }
 
     /** Diverts a command, unless it is denied. Returns what its caller is told. */
-    public FailureException answer(Command command, NotAdmittedException stopped) {
-        return switch (stopped.objection) {
+    public FailureException answer(Command command, Objection objection) {
+        return switch (objection) {
             case Objection.Denial(Check place, FailureException refusal) -> {
                 checks.stream()
                         .filter(check -> check.place() == place)
@@ -118,7 +109,7 @@ public final class AdmissionChain {
     public void require(Control control) {
         for (AdmissionCheck check : checks) {
             try {
-                if (check.place().appliesTo(control.principal().source())) {
+                if (control.principal().source().mustPass(check.place())) {
                     check.check(control);
                 }
             } catch (FailureException refusal) {
@@ -131,7 +122,7 @@ public final class AdmissionChain {
     /** As {@link AdmissionCheck#admit}, for all checks. */
     public Runnable admit(Call call) {
         List<Runnable> refunds = checks.stream()
-                .filter(check -> check.place().appliesTo(call.principal().source()))
+                .filter(check -> call.principal().source().mustPass(check.place()))
                 .map(check -> check.admit(call))
                 .toList();
         return () -> refunds.forEach(Runnable::run);

@@ -1,6 +1,6 @@
 package dev.trimtab.core.admission;
 
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.Failure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.trimtab.core.admission;
 
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;

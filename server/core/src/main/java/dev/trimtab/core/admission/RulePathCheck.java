@@ -1,7 +1,8 @@
 package dev.trimtab.core.admission;
 
 import com.google.common.collect.Sets;
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaAction;
@@ -57,7 +58,7 @@ record RulePathCheck(Models models, Function<@Nullable NormalizedNode, List<Rule
         List<Violation> violations = new ArrayList<>();
         for (RulePaths rule : others.apply(write.systemAfter())) {
             Set<Path> old = before.getOrDefault(rule.name(), Set.of());
-            if (write.command().isUndo() && !rule.guards()) {
+            if (write.command().is(Trait.UNDO) && !rule.guards()) {
                 continue; // an undo cannot change a rule, and loses only what the migration has brought
             }
             if (old.equals(rule.paths())) {

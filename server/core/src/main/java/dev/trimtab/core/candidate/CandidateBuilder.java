@@ -1,11 +1,8 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.command.Check;
-import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RecordChangedException;
@@ -14,21 +11,11 @@ import dev.trimtab.core.log.Base;
 import dev.trimtab.core.port.plugin.Plugin;
 import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.catalog.DenyCheck;
-import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.memory.WorkingMemory;
-import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.engine.schema.TreeDraft;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.engine.tree.TreeFootprint;
-import dev.trimtab.engine.tree.TreeSize;
-import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.Link;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.ProposedChange;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
@@ -40,12 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
-import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
-import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
 /**
  * Builds and validates one command's candidate on top of the ones before it.
@@ -57,7 +40,7 @@ public final class CandidateBuilder {
 
     private final WorkingTrees trees;
     private final Plugins plugins;
-    private final Authorizer authorizer;
+
     private final PendingCommand pending;
     private final WorkingTree.BaseSnapshot systemGround;
     private final List<Violation> violations = new ArrayList<>();
@@ -70,7 +53,7 @@ public final class CandidateBuilder {
     private final Map<TargetId, List<Link>> written = new HashMap<>();
     private final LinkCheck links;
     private final WorkingMemory memory;
-    private long removedBytes;
+    private final PartBuilder partBuilder;
 
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending) {
         this(catalogs, trees, pending, new Mistakes(pending.command()));
@@ -80,18 +63,19 @@ public final class CandidateBuilder {
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending, Mistakes mistakes) {
         this.trees = trees;
         this.plugins = catalogs.plugins();
-        this.authorizer = catalogs.authorizer();
+
         this.pending = pending;
         this.mistakes = mistakes;
-        this.memory = Check.MEMORY.appliesTo(pending.command().source()) ? pending.memory() : WorkingMemory.UNBOUNDED;
+        this.memory = pending.command().mustPass(Check.MEMORY) ? pending.memory() : WorkingMemory.UNBOUNDED;
         this.systemGround = trees.require(TargetId.SYSTEM).ground();
         this.models = catalogs.changes(pending.answers(), violations);
         this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
+        this.partBuilder = new PartBuilder(pending.command(), targets, catalogs.authorizer(), memory);
         this.links = new LinkCheck(
                 trees,
                 targets,
                 parts,
-                target -> !Check.RIGHTS.appliesTo(pending.command().source())
+                target -> !pending.command().mustPass(Check.RIGHTS)
                         ? PolicyDecision.EVERYTHING
                         : pending.command().principal().mayReferTo(target)
                                 ? catalogs.authorizer().decide(pending.command().principal(), Action.READ, target)
@@ -154,7 +138,7 @@ public final class CandidateBuilder {
         mistakes.failIfAny();
     }
 
-    /** Notes what is wrong with a target, so that the others are looked at too. */
+    /** Records a target's mistakes, so that the other targets are checked too. */
     private void attempt(TargetId target, Runnable work) {
         try {
             work.run();
@@ -215,9 +199,9 @@ public final class CandidateBuilder {
         parts.put(tree.target(), part);
     }
 
-    /** Lets services add their output to the drafts. If that fails, a preview goes on without it. */
+    /** Lets the renderer add its output to the drafts. If that fails, a preview goes on without it. */
     private Map<TargetId, Rendered> render(Renderer renderer) {
-        if (!drafts.containsKey(TargetId.SYSTEM) && !concernsServices(renderer)) {
+        if (!drafts.containsKey(TargetId.SYSTEM) && !isRendered(renderer)) {
             return Map.of();
         }
         drafts.forEach((target, draft) -> attempt(target, () -> memory.charging(draft::validated)));
@@ -243,7 +227,7 @@ public final class CandidateBuilder {
         }
     }
 
-    private boolean concernsServices(Renderer renderer) {
+    private boolean isRendered(Renderer renderer) {
         for (TargetId target : drafts.keySet()) {
             if (renderer.concerns(systemGround.root(), target)) {
                 return true;
@@ -282,60 +266,7 @@ public final class CandidateBuilder {
         written.put(target, change.verdict().links());
         violations.addAll(change.violations());
         failIfInvalid(target);
-        return part(
-                draft.ground(),
-                change.modification(),
-                change.tip(),
-                change.verdict().indexes(),
-                draft::edits);
-    }
-
-    private Candidate.Part part(
-            WorkingTree.BaseSnapshot ground,
-            DataTreeModification modification,
-            DataTreeCandidateTip tip,
-            ConstraintIndexes indexes,
-            Supplier<List<Edit>> edits) {
-        WorkingTree tree = ground.tree();
-        long growth = TreeSize.growth(tip);
-        reserveForRemoved(Math.max(0, -growth));
-        return new Candidate.Part(
-                ground,
-                modification,
-                tip,
-                indexes,
-                edits.get(),
-                targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
-                pending.command().dryRun() ? 0 : TreeFootprint.octets(tip),
-                growth,
-                Optional.empty());
-    }
-
-    /** A short request can delete much, and the transaction holds all of that as text. */
-    private void reserveForRemoved(long bytes) {
-        removedBytes += bytes;
-        if (bytes > 0) {
-            memory.need(WorkingMemory.COPIES * removedBytes);
-        }
-    }
-
-    /** Whoever reviews a migration must see what else the command changes. What it leaves as it is must not confirm a guess. */
-    private Migrated migrated(CatalogChanges.Migrating begun, WorkingTree tree, DataTreeCandidateTip tip) {
-        LoadedModel model = tree.served().model();
-        Command command = pending.command();
-        List<Operation> own = command.operations().stream()
-                .filter(one -> one.target().equals(tree.target()))
-                .toList();
-        if (own.isEmpty()) {
-            return begun.migrated();
-        }
-        NormalizedNode after =
-                Objects.requireNonNullElse(tip.getRootNode().dataAfter(), CatalogChanges.emptyRoot(tree.served()));
-        return begun.root().isEmpty()
-                        || !Guesses.of(authorizer, command, tree.target(), model)
-                                .isEmpty()
-                ? begun.migrated().with(List.of(), true)
-                : begun.migrated().with(TreeEdits.edits(model, begun.root(), after), false);
+        return partBuilder.of(draft);
     }
 
     private void failIfInvalid(TargetId target) {
@@ -361,59 +292,14 @@ public final class CandidateBuilder {
             failIfInvalid(TargetId.SYSTEM);
         }
         targets.follow(system.edits(), after, byTarget);
-        targets.removed().forEach(this::clear);
+        targets.removed().forEach(tree -> parts.put(tree.target(), partBuilder.emptied(tree)));
         failIfInvalid(TargetId.SYSTEM);
-        targets.removed().forEach(tree -> refuseDeletionOfProtected(tree, system));
+        var protection = new RemovalProtection(plugins, pending, system);
+        targets.removed()
+                .forEach(tree -> protection
+                        .check(Objects.requireNonNull(parts.get(tree.target())))
+                        .ifPresent(violations::add));
         failIfInvalid(TargetId.SYSTEM);
         pending.answers().requireAll(); // the rest of the candidate builds on what a migration makes
-    }
-
-    /** An adapter that deletes a removed target's objects must not get past the model's protection. */
-    private void refuseDeletionOfProtected(WorkingTree removed, Candidate.Part system) {
-        Candidate.Part emptied = parts.get(removed.target());
-        boolean deletes = new TargetCatalog(system.tree().served())
-                .find(removed.target(), system.tip().getRootNode().dataBefore()).stream()
-                        .flatMap(settings -> settings.backends().values().stream())
-                        .anyMatch(backend -> backend.deletesOnRemoval());
-        Plugin plugin = plugins.find(removed.served().model().id()).orElse(null);
-        if (!deletes || plugin == null || emptied == null) {
-            return;
-        }
-        var question = PluginValidation.of(plugin, pending.command(), emptied);
-        if (question.change().changed().isEmpty()) {
-            return;
-        }
-        pending.answers().find(question).stream()
-                .flatMap(List::stream)
-                .filter(violation -> violation.rule().equals(ProposedChange.PROTECTED))
-                .findAny()
-                .ifPresent(_ -> violations.add(new Violation(
-                        Path.parse("/system/targets/target[name=" + removed.target() + "]"),
-                        ProposedChange.PROTECTED,
-                        null,
-                        "target " + removed.target() + " has protected objects, which its removal would delete;"
-                                + " first clear their protection, or have its backends keep their objects",
-                        null)));
-    }
-
-    /** What a target that goes leaves behind is no configuration, and breaks no rule. */
-    private void clear(WorkingTree tree) {
-        WorkingTree.BaseSnapshot ground = tree.ground();
-        var draft = new TreeDraft(ground.modify());
-        TreeEdits.delete(draft, Instance.root(tree.served().model()));
-        DataTreeModification modification = draft.finish();
-        try {
-            DataTreeCandidateTip tip = ground.prepare(modification);
-            parts.put(
-                    tree.target(),
-                    part(
-                            ground,
-                            modification,
-                            tip,
-                            ConstraintIndexes.UNKNOWN,
-                            () -> TreeEdits.edits(tree.served().model(), tip)));
-        } catch (DataValidationFailedException e) {
-            throw new IllegalStateException("target " + tree.target() + " cannot be emptied", e);
-        }
     }
 }

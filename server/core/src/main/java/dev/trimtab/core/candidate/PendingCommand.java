@@ -1,7 +1,6 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
@@ -23,8 +22,7 @@ import java.util.function.BooleanSupplier;
  * @param decoded its steps by target, with the model they were decoded by; a target that did not exist yet is left out
  * @param answers to the questions that its candidate asked before
  * @param abandoned whether nobody waits for the result any more
- * @param result fails with {@link UnansweredException} when the candidate has further questions, and with {@link dev.trimtab.core.commit.OvertakenException}
- *     when it has to be built again
+ * @param result gets the outcome, or a {@code FailureException}
  * @param parts gets what its candidate changes, before the result
  * @param dependencies gets the targets that a candidate with the output of services reads and changes
  * @param memory of the request that it is for
@@ -36,7 +34,7 @@ public record PendingCommand(
         Map<TargetId, DecodedSteps> decoded,
         Answers answers,
         BooleanSupplier abandoned,
-        CompletableFuture<CommitResult> result,
+        CompletableFuture<Attempt> result,
         Stopwatch stopwatch,
         AtomicReference<Map<TargetId, Candidate.Part>> parts,
         Set<TargetId> dependencies,
@@ -49,7 +47,7 @@ public record PendingCommand(
             Map<TargetId, DecodedSteps> decoded,
             Answers answers,
             BooleanSupplier abandoned,
-            CompletableFuture<CommitResult> result,
+            CompletableFuture<Attempt> result,
             Stopwatch stopwatch) {
         this(
                 command,
@@ -72,7 +70,7 @@ public record PendingCommand(
             Map<TargetId, DecodedSteps> decoded,
             Answers answers,
             BooleanSupplier abandoned,
-            CompletableFuture<CommitResult> result) {
+            CompletableFuture<Attempt> result) {
         this(command, key, decoded, answers, abandoned, result, new Stopwatch());
     }
 

@@ -1,6 +1,7 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.port.plugin.Plugin;
 import dev.trimtab.engine.json.JsonWriter;
@@ -56,7 +57,7 @@ record PluginValidation(Plugin plugin, Principal by, TargetId target, ProposedCh
                 plugin,
                 command.principal(),
                 part.tree().target(),
-                new ProposedChange(changed, context, command.isUndo(), command.undo() == Command.Undo.AUTOMATIC));
+                new ProposedChange(changed, context, command.is(Trait.UNDO), command.is(Trait.AUTOMATIC)));
     }
 
     /** A context path with the changed node's keys in the leading elements that ask for them. */

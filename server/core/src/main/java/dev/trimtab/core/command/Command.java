@@ -1,7 +1,9 @@
 package dev.trimtab.core.command;
 
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param expected revisions that targets must be at (REST's If-Match); none for a target that is not named
  * @param dryRun whether to stop before the commit
  * @param records changed with the configuration, all or nothing, and also if the configuration is as the command wants it already
- * @param undo whether it rolls back an earlier transaction
+ * @param source that of its principal, unless it undoes something
  * @param confirmation null unless it is to be undone if nobody confirms it in time
  * @param undone what the transaction changed that it takes back; empty if it names none
  */
@@ -31,24 +33,9 @@ public record Command(
         Map<TargetId, Revision> expected,
         boolean dryRun,
         List<RecordChange> records,
-        Undo undo,
+        Source source,
         @Nullable Confirmation confirmation,
         Map<TargetId, TargetChange> undone) {
-
-    /** Whether a command takes something back, and who wants that. */
-    public enum Undo {
-        NONE,
-        /** Its author says so, and nothing proves it. Adapters spare what they adopted; every rule holds as for any change. */
-        CLAIMED,
-        /** Somebody asks for it, or has said what it consists of. */
-        REQUESTED,
-        /** A recovery from Git. It allocates no value, because the backends still have the earlier ones. */
-        RECOVERY,
-        /** A recovery that allocates the values that the files lack. */
-        RECOVERY_WITH_ALLOCATION,
-        /** The server takes back exactly one transaction, as was agreed when that was made.  */
-        AUTOMATIC
-    }
 
     public Command {
         operations = List.copyOf(operations);
@@ -65,8 +52,8 @@ public record Command(
             Map<TargetId, Revision> expected,
             boolean dryRun,
             List<RecordChange> records,
-            Undo undo) {
-        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, null, Map.of());
+            Source source) {
+        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, source, null, Map.of());
     }
 
     /** A command that undoes nothing. */
@@ -78,7 +65,7 @@ public record Command(
             Map<TargetId, Revision> expected,
             boolean dryRun,
             List<RecordChange> records) {
-        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, Undo.NONE);
+        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, principal.source());
     }
 
     /** A command that changes no record. */
@@ -92,18 +79,12 @@ public record Command(
         this(principal, operations, comment, idempotencyKey, expected, dryRun, List.of());
     }
 
-    /** A model's plugin is told so. */
-    public boolean isUndo() {
-        return undo != Undo.NONE && undo != Undo.CLAIMED;
+    public boolean is(Trait trait) {
+        return source.is(trait);
     }
 
-    public boolean isRecovery() {
-        return undo == Undo.RECOVERY || undo == Undo.RECOVERY_WITH_ALLOCATION;
-    }
-
-    /** Adapters are told so. */
-    public boolean isUndoForAdapters() {
-        return undo != Undo.NONE;
+    public boolean mustPass(Check check) {
+        return source.mustPass(check);
     }
 
     /** A command without options. */
@@ -114,32 +95,32 @@ public record Command(
     /** The same as a confirmed commit; as a plain one for null. */
     public Command awaiting(@Nullable Confirmation wanted) {
         return new Command(
-                principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, wanted, undone);
+                principal, operations, comment, idempotencyKey, expected, dryRun, records, source, wanted, undone);
     }
 
     /** The same as the undo of a transaction with these changes. */
     public Command undoing(Map<TargetId, TargetChange> changes) {
         return new Command(
-                principal, operations, comment, idempotencyKey, expected, dryRun, records, undo, confirmation, changes);
+                principal,
+                operations,
+                comment,
+                idempotencyKey,
+                expected,
+                dryRun,
+                records,
+                source,
+                confirmation,
+                changes);
     }
 
     /** The same with these records in place of its own. */
     public Command with(List<RecordChange> others) {
         return new Command(
-                principal, operations, comment, idempotencyKey, expected, dryRun, others, undo, confirmation, undone);
-    }
-
-    /** That of its principal, unless the server takes a transaction back in their name. */
-    public Source source() {
-        if (undo != Undo.AUTOMATIC) {
-            return principal.source();
-        }
-        boolean unlocks = records.stream().anyMatch(record -> record.key().startsWith(Confirmation.LOCKS));
-        return unlocks ? Source.PENDING_UNDO : Source.REFUSAL_UNDO;
+                principal, operations, comment, idempotencyKey, expected, dryRun, others, source, confirmation, undone);
     }
 
     /** The same as a dry run. */
     public Command asDryRun() {
-        return new Command(principal, operations, comment, "", expected, true, List.of(), undo, confirmation, undone);
+        return new Command(principal, operations, comment, "", expected, true, List.of(), source, confirmation, undone);
     }
 }

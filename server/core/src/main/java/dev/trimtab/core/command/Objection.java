@@ -1,5 +1,6 @@
 package dev.trimtab.core.command;
 
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.FailureException;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.trimtab.core.command;
 
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.validation.Allocation;

@@ -1,6 +1,7 @@
 package dev.trimtab.core.command;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 
 /**
  * A request to undo a transaction. Its options are those of a {@link Command}.
@@ -9,14 +10,20 @@ import dev.trimtab.core.authz.Principal;
  * @param comment if it is empty, the history says what was undone
  */
 public record RollbackCommand(
-        Principal principal, long index, String comment, String idempotencyKey, boolean dryRun, Command.Undo undo) {
+        Principal principal, long index, String comment, String idempotencyKey, boolean dryRun, Source source) {
     /** One that somebody asks for. */
     public RollbackCommand(Principal principal, long index, String comment, String idempotencyKey, boolean dryRun) {
-        this(principal, index, comment, idempotencyKey, dryRun, Command.Undo.REQUESTED);
+        this(
+                principal,
+                index,
+                comment,
+                idempotencyKey,
+                dryRun,
+                principal.source().undo());
     }
 
     /** One that the server makes by itself, in the name of who made the transaction. */
-    public static RollbackCommand automatic(Principal principal, long index, String comment) {
-        return new RollbackCommand(principal, index, comment, "", false, Command.Undo.AUTOMATIC);
+    public static RollbackCommand automatic(Source source, Principal principal, long index, String comment) {
+        return new RollbackCommand(principal, index, comment, "", false, source);
     }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.core.commit;
 
 import dev.trimtab.core.admission.AdmissionChain;
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.CandidateBuilder;
 import dev.trimtab.core.candidate.Catalogs;
@@ -9,6 +10,7 @@ import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
@@ -54,7 +56,7 @@ final class Builders {
             AdmissionChain.Decision decision = admission.decide(candidate, system, now);
             Optional<Objection> objection = Objection.deciding(decision.objections());
             if (objection.isPresent() && !pending.command().dryRun()) {
-                throw new AdmissionChain.NotAdmittedException(objection.get());
+                return reply(Reply.of(pending, new Attempt.Objected(objection.get())));
             }
             pending.parts().set(candidate.parts());
             if (!pending.command().dryRun() && candidate.changesAnything()) {
@@ -62,10 +64,14 @@ final class Builders {
                 return Optional.of(Built.of(candidate, decision.records(), now));
             }
             return reply(Reply.of(
-                    pending, new CommitResult(0, now, candidate.changes()).withObjections(decision.objections())));
+                    pending,
+                    new Attempt.Done(
+                            new CommitResult(0, now, candidate.changes()).withObjections(decision.objections()))));
         } catch (UnansweredException e) {
-            pending.result().completeExceptionally(e);
+            pending.result().complete(new Attempt.Unanswered(e.questions()));
             return Optional.empty();
+        } catch (RecordChangedException e) {
+            return reply(Reply.of(pending, new Attempt.RecordChanged(e)));
         } catch (FailureException e) {
             return reply(Reply.failed(pending, e));
         } catch (RuntimeException | Error e) {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.command.Command;
@@ -59,15 +60,19 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
 
     /** Tells the caller what the store has answered. */
     void answer(CommitOutcome outcome) {
-        var result = pending().result();
-        switch (outcome) {
-            case CommitOutcome.Committed(long index) ->
-                result.complete(new CommitResult(
-                        index, transaction.time(), transaction.at(index).targets()));
-            case CommitOutcome.Conflict _ -> result.completeExceptionally(new OvertakenException());
-            case CommitOutcome.RecordConflict(String key) ->
-                result.completeExceptionally(new RecordChangedException(key));
-        }
+        pending()
+                .result()
+                .complete(
+                        switch (outcome) {
+                            case CommitOutcome.Committed(long index) ->
+                                new Attempt.Done(new CommitResult(
+                                        index,
+                                        transaction.time(),
+                                        transaction.at(index).targets()));
+                            case CommitOutcome.Conflict _ -> new Attempt.Overtaken();
+                            case CommitOutcome.RecordConflict(String key) ->
+                                new Attempt.RecordChanged(new RecordChangedException(key));
+                        });
     }
 
     /** Tells the caller that the store has given no outcome. */

@@ -1,8 +1,7 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.PendingCommand;
-import dev.trimtab.core.candidate.UnansweredException;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.log.Breakdown;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -44,13 +43,11 @@ public final class CommitThread implements AutoCloseable {
     }
 
     /**
-     * Waits until the command is committed.
+     * Waits for the outcome of a command.
      *
-     * @throws UnansweredException when the candidate depends on what takes time to find out
-     * @throws OvertakenException when the command has to be built again
      * @throws FailureException with what is wrong, or in the way
      */
-    public CommitResult commit(PendingCommand pending) {
+    public Attempt attempt(PendingCommand pending) {
         if (closed || !committer.offer(pending)) {
             throw (closed ? STOPPED : new Failure.Throttled("too many changes are waiting", Duration.ofSeconds(1)))
                     .asException();
@@ -61,12 +58,7 @@ public final class CommitThread implements AutoCloseable {
         try {
             return pending.result().join();
         } catch (CompletionException e) {
-            throw switch (e.getCause()) {
-                case FailureException failure -> failure;
-                case UnansweredException questions -> questions;
-                case OvertakenException overtaken -> overtaken;
-                case null, default -> new Failure.Internal(e).asException();
-            };
+            throw e.getCause() instanceof FailureException failure ? failure : new Failure.Internal(e).asException();
         }
     }
 

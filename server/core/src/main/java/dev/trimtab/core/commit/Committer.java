@@ -3,6 +3,7 @@ package dev.trimtab.core.commit;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.candidate.PendingCommand;
@@ -316,7 +317,7 @@ public final class Committer {
         locks.unlock(targets);
         one.finished().join().ifPresent(finished -> {
             if (!one.isCurrent(trees) || (finished instanceof Built made && !mayWriteOutput(made))) {
-                one.pending().result().completeExceptionally(new OvertakenException());
+                one.pending().result().complete(new Attempt.Overtaken());
             } else if (!repeated.answer(one.pending())) {
                 switch (finished) {
                     case Reply reply -> reply.give();

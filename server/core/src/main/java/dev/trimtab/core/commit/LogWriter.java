@@ -1,5 +1,6 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.log.CommitOutcome;
@@ -185,7 +186,7 @@ final class LogWriter {
         for (Built built : stacked) {
             boolean orphan = !dropped.isEmpty() && built.candidate().buildsOnOneOf(dropped);
             if (orphan) {
-                built.pending().result().completeExceptionally(new OvertakenException());
+                built.pending().result().complete(new Attempt.Overtaken());
             }
             if (orphan || built.pending().isGivenUp()) {
                 dropped.add(built.candidate().id());

@@ -1,6 +1,7 @@
 package dev.trimtab.core.commit;
 
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.log.TransactionLog;
@@ -39,7 +40,7 @@ final class RepeatedRequests {
 
     private void answer(PendingCommand pending, long index) {
         try {
-            pending.result().complete(earlier(index));
+            pending.result().complete(new Attempt.Done(earlier(index)));
         } catch (FailureException e) {
             pending.result().completeExceptionally(e);
         } catch (RuntimeException e) {

@@ -1,7 +1,7 @@
 package dev.trimtab.core.commit;
 
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.PendingCommand;
-import dev.trimtab.core.command.CommitResult;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param result complete
  */
-record Reply(PendingCommand pending, CompletableFuture<CommitResult> result) implements Finished {
-    static Reply of(PendingCommand pending, CommitResult result) {
+record Reply(PendingCommand pending, CompletableFuture<Attempt> result) implements Finished {
+    static Reply of(PendingCommand pending, Attempt result) {
         return new Reply(pending, CompletableFuture.completedFuture(result));
     }
 

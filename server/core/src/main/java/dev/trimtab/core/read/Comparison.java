@@ -37,7 +37,7 @@ public record Comparison(Kind kind, String operand) {
 
     /** Whether values of this leaf can be compared with the operand. */
     public boolean fits(SchemaNode leaf) {
-        return needsNumbers() ? LeafPattern.isNumber(leaf) : leaf.type().takes(operand);
+        return needsNumbers() ? LeafValues.isNumber(leaf) : leaf.type().takes(operand);
     }
 
     /** For a canonical value of a leaf that {@link #fits}. */
@@ -45,8 +45,8 @@ public record Comparison(Kind kind, String operand) {
         return switch (kind) {
             case ABOVE -> new BigDecimal(value).compareTo(new BigDecimal(operand)) > 0;
             case BELOW -> new BigDecimal(value).compareTo(new BigDecimal(operand)) < 0;
-            case EQUALS -> LeafPattern.isSpelling(leaf, operand, value);
-            case DIFFERS -> !LeafPattern.isSpelling(leaf, operand, value);
+            case EQUALS -> LeafValues.isSpelling(leaf, operand, value);
+            case DIFFERS -> !LeafValues.isSpelling(leaf, operand, value);
         };
     }
 

@@ -6,10 +6,10 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
@@ -62,7 +62,7 @@ final class CommitLocks implements AdmissionCheck {
         }
         NavigableSet<TargetId> wanted = wanted(write);
         List<TargetId> contested = wanted.stream().filter(everLocked::contains).toList();
-        if (write.source() == Source.STOP && confirmation == null && leavesUndoPossible(write)) {
+        if (write.source().is(Trait.STOPS) && confirmation == null && leavesUndoPossible(write)) {
             return Verdict.ALLOW;
         }
         contested.forEach(target -> requireUnlocked(command.principal(), target));
@@ -139,7 +139,7 @@ final class CommitLocks implements AdmissionCheck {
         NavigableSet<TargetId> wanted = new TreeSet<>(write.parts().keySet());
         // A client's write is refused even if it changes nothing. The server's own is not: the plugin folder repeats
         // itself at each start.
-        if (write.command().confirmation() != null || write.source() == Source.CLIENT) {
+        if (write.command().confirmation() != null || write.source().is(Trait.INTERACTIVE)) {
             write.command().operations().stream()
                     .filter(operation -> !(operation instanceof Operation.Require))
                     .forEach(operation -> wanted.add(operation.target()));

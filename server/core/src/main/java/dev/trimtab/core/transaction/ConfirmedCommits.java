@@ -193,8 +193,8 @@ public final class ConfirmedCommits {
             Stored stored = allowed(principal, Kind.CANCEL, id, target, Duration.ZERO);
             CommitRecord.FailedUndo failed = stored.commit().failed();
             return failed == null
-                    ? undo(stored, principal, "was cancelled")
-                    : transactions.rollBack(principal, failed.transaction(), "", false);
+                    ? undo(stored, Source.CANCELLATION, principal, "was cancelled")
+                    : transactions.rollbacks().rollBack(principal, failed.transaction(), "", false);
         } catch (RecordChangedException _) {
             return cancel(principal, id, target);
         } catch (FailureException e) {
@@ -210,7 +210,7 @@ public final class ConfirmedCommits {
         return CommitRecord.all(store).stream()
                 .filter(stored -> index(stored.commit().transaction(store)) == index)
                 .findFirst()
-                .map(stored -> undo(stored, principal, "was refused by a backend"));
+                .map(stored -> undo(stored, Source.CANCELLATION, principal, "was refused by a backend"));
     }
 
     private void decide(
@@ -384,7 +384,7 @@ public final class ConfirmedCommits {
         Instant now = clock.instant();
         Retry last = retries.remove(stored.row().version());
         try {
-            undo(stored, TIMER, "was not confirmed in time");
+            undo(stored, Source.EXPIRY, TIMER, "was not confirmed in time");
             return true;
         } catch (RecordChangedException _) {
             return false; // somebody has decided on it just now
@@ -423,7 +423,7 @@ public final class ConfirmedCommits {
     }
 
     /** Asks for no rights: the commit may have taken them away, which is one reason to undo it. */
-    private CommitResult undo(Stored stored, Principal by, String why) {
+    private CommitResult undo(Stored stored, Source source, Principal by, String why) {
         List<RecordChange> removal = stored.removal(store);
         Transaction transaction = stored.commit().transaction(store).orElse(null);
         if (transaction == null) {
@@ -437,7 +437,7 @@ public final class ConfirmedCommits {
             Rollback rollback = Rollback.of(transaction, targets);
             rollback.requireNoConflict(_ -> false);
             String comment = "transaction " + transaction.index() + " " + why;
-            Command command = rollback.command(RollbackCommand.automatic(by, transaction.index(), comment));
+            Command command = rollback.command(RollbackCommand.automatic(source, by, transaction.index(), comment));
             CommitResult result = transactions.commitUndo(command.with(removal));
             Rollback.noteUndone(transaction.index(), result, store);
             return result;

@@ -4,6 +4,7 @@ import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -111,7 +112,10 @@ final class DestructiveEffects {
                 effects.addAll(removals.getOrDefault(target, List.of()));
             } else if (backends.mayHaveEffects(target) && part.migrated().isEmpty()) {
                 effects.addAll(backends.ofChange(
-                        part.before(), part.after(), command.isUndoForAdapters(), command.confirmation() != null));
+                        part.before(),
+                        part.after(),
+                        command.is(Trait.UNDO_AT_BACKENDS),
+                        command.confirmation() != null));
             }
         });
         return effects;

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
@@ -64,10 +64,10 @@ public final class RevisionMarks implements AdmissionCheck {
 
     @Override
     public Verdict check(Write write) {
-        if (!write.command().isUndoForAdapters() || write.command().dryRun()) {
+        if (!write.command().is(Trait.UNDO_AT_BACKENDS) || write.command().dryRun()) {
             return Verdict.ALLOW;
         }
-        boolean cancels = write.source() == Source.PENDING_UNDO;
+        boolean cancels = write.source().is(Trait.ENDS_PENDING_COMMIT);
         return new Verdict.Allow(write.parts().entrySet().stream()
                 .filter(part -> !targets.backends(part.getKey()).isEmpty())
                 .map(part -> add(

@@ -2,12 +2,13 @@ package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Mistakes;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Step;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.feed.Targets;
@@ -37,7 +38,7 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
      * @throws MistakesException with every operation that is not allowed, or does not fit its model
      */
     Map<TargetId, PendingCommand.DecodedSteps> check(Command command) {
-        if (!Check.RIGHTS.appliesTo(command.source())) {
+        if (!command.mustPass(Check.RIGHTS)) {
             return Map.of();
         }
         checkBounds(command);
@@ -68,7 +69,7 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
     }
 
     void checkBounds(Command command) {
-        if (!command.isUndo()) { // one operation can add many entries, and their undo deletes each
+        if (!command.is(Trait.UNDO)) { // one operation can add many entries, and their undo deletes each
             checkCount(command.operations().size());
         }
         if (command.comment().length() > COMMENT_MAX || command.idempotencyKey().length() > KEY_MAX) {

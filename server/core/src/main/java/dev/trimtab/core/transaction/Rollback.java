@@ -161,7 +161,7 @@ final class Rollback {
                         expected,
                         request.dryRun(),
                         List.of(),
-                        request.undo())
+                        request.source())
                 .undoing(transaction.targets());
     }
 

@@ -2,46 +2,32 @@ package dev.trimtab.core.transaction;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.common.collect.Maps;
 import dev.trimtab.core.admission.AdmissionChain;
-import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.PolicyDecision.Access;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.ClaimIndex;
-import dev.trimtab.core.candidate.Mistakes;
 import dev.trimtab.core.candidate.OtherVersion;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Stopwatch;
-import dev.trimtab.core.candidate.UnansweredException;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.IdempotencyKey;
-import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.QuotedKeys;
 import dev.trimtab.core.command.RecordChangedException;
-import dev.trimtab.core.command.RollbackCommand;
-import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.commit.CommitThread;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
-import dev.trimtab.core.commit.OvertakenException;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
-import dev.trimtab.core.log.Erasure;
-import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.checkpoint.CheckpointFolder;
 import dev.trimtab.core.log.history.EarlierTargets;
-import dev.trimtab.core.log.history.History;
-import dev.trimtab.core.log.history.Transaction;
-import dev.trimtab.core.log.history.VisibleChanges;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.plugin.Plugins;
@@ -50,12 +36,10 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.DenyCheck;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -64,8 +48,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,15 +61,14 @@ import org.slf4j.LoggerFactory;
 public final class TransactionService implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TransactionService.class);
     private final ConfigStore store;
-    private final VisibleChanges visible;
-    private final DryRunChanges dryRuns;
-    private final AllocatedValues allocated;
-    private final EarlierTargets earlierTargets;
+    private final VisibleResults visible;
+    private final PreviewService previews;
+    private final RollbackService rollbacks;
     private final Models models;
     private final Plugins plugins;
     private final VisibleFailures failures;
     private final Targets targets;
-    private final Authorizer authorizer;
+
     private final RightsCheck rights;
     private final CommandAudit audit;
     private final TransactionSettings settings;
@@ -121,14 +102,12 @@ public final class TransactionService implements AutoCloseable {
             TransactionSettings settings) {
         this.audit = new CommandAudit(audit);
         this.store = store;
-        this.visible = new VisibleChanges(models, authorizer);
-        this.dryRuns = new DryRunChanges(visible, targets, authorizer, store.jumps());
-        this.earlierTargets = new EarlierTargets(store, models);
+        var earlierTargets = new EarlierTargets(store, models);
         this.models = models;
         this.plugins = plugins;
-        this.failures = new VisibleFailures(authorizer);
+
         this.targets = targets;
-        this.authorizer = authorizer;
+
         this.settings = settings;
         this.rights = new RightsCheck(targets, authorizer, settings.operationsMax());
         this.committer = new Committer(
@@ -138,13 +117,25 @@ public final class TransactionService implements AutoCloseable {
                 clock,
                 new IdempotencyKeys(settings.idempotencyKeysMax()),
                 settings);
-        this.allocated = new AllocatedValues(models, targets, authorizer, committer.claims());
+        this.visible = new VisibleResults(models, targets, authorizer, store.jumps(), committer.claims());
+        this.failures = visible.failures();
         this.queue = new CommitThread(committer, settings);
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.effects = new DestructiveEffects(targets, authorizer);
+        this.previews = new PreviewService(committer.previews(), rights, visible, effects, settings.preparationsMax());
+        this.rollbacks =
+                new RollbackService(this, store, earlierTargets, rights, this.audit, settings.preparationsMax());
         committer.admission().add(confirmedCommits.locks());
         committer.admission().add(new RevisionMarks(store, targets));
+    }
+
+    public PreviewService previews() {
+        return previews;
+    }
+
+    public RollbackService rollbacks() {
+        return rollbacks;
     }
 
     /** The commits that wait for their confirmation. */
@@ -152,7 +143,7 @@ public final class TransactionService implements AutoCloseable {
         return confirmedCommits;
     }
 
-    /** Says which of several clients may change a target. */
+    /** gNMI's master arbitration between clients. */
     public ClientArbitration arbitration() {
         return arbitration;
     }
@@ -206,17 +197,17 @@ public final class TransactionService implements AutoCloseable {
 
     /** Called once, before the first command of a client. */
     public void extend(CommitPorts ports) {
-        ports.checks().forEach(admission()::add);
+        admission().extend(ports.checks(), ports.stops());
         ports.renderer().ifPresent(claims()::renderWith);
         observers = ports.observers();
     }
 
-    /** Says who knows the destructive effects of changes. */
+    /** Sets the source of destructive effects. */
     public void askForEffects(EffectSource source) {
         effects.askOf(source);
     }
 
-    /** What services claim, and who renders them. */
+    /** The claims of rendered values on all targets. */
     public ClaimIndex claims() {
         return committer.claims();
     }
@@ -252,8 +243,7 @@ public final class TransactionService implements AutoCloseable {
         return commit(command, IdempotencyKey.of(command), AuditEvent.Action.CHANGE, abandoned);
     }
 
-    private CommitResult commit(
-            Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {
+    CommitResult commit(Command command, IdempotencyKey key, AuditEvent.Action action, BooleanSupplier abandoned) {
         var stopwatch = new Stopwatch();
         long shown = shown();
         try {
@@ -327,31 +317,25 @@ public final class TransactionService implements AutoCloseable {
                     new PendingCommand(command, key, decoded, answers, abandoned, new CompletableFuture<>(), stopwatch);
             pending.dependencies().addAll(dependencies);
             dependencies = pending.dependencies();
-            try {
-                CommitResult committed = queue.commit(pending);
-                // It is committed, so nothing may refuse it any more.
-                CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> visible.of(committed, command.principal())
-                        .withAllocated(allocated.of(command, committed.targets()))
-                        .asUndo(command.isUndoForAdapters())
-                        .withEffects(effects.of(
-                                command, requireNonNull(pending.parts().get()), removals)));
-                return command.dryRun()
-                        ? result.withTargets(dryRuns.of(command, result.targets()))
-                                .withObjections(failures.ofObjections(command, result.objections()))
-                        : result;
-            } catch (AdmissionChain.NotAdmittedException e) {
-                throw admission().answer(command, e);
-            } catch (UnansweredException e) {
-                if (abandoned.getAsBoolean()) {
-                    throw PendingCommand.GIVEN_UP.asException();
+            switch (queue.attempt(pending)) {
+                case Attempt.Done(CommitResult result) -> {
+                    return visible.of(
+                            command,
+                            result,
+                            () -> effects.of(
+                                    command, requireNonNull(pending.parts().get()), removals));
                 }
-                answers = answers.with(e.questions());
-            } catch (RecordChangedException e) {
-                if (e.isOf(command)) { // otherwise it is a check's, which looks again
-                    throw e;
+                case Attempt.Objected(Objection objection) -> throw admission().answer(command, objection);
+                case Attempt.Unanswered(var questions) -> {
+                    if (abandoned.getAsBoolean()) {
+                        throw PendingCommand.GIVEN_UP.asException();
+                    }
+                    answers = answers.with(questions);
                 }
-            } catch (OvertakenException _) {
-                // Built again on the present trees, where a revision that the client expects is checked again.
+                case Attempt.RecordChanged(RecordChangedException conflict)
+                when conflict.isOf(command) -> throw conflict;
+                case Attempt.RecordChanged _,
+                        Attempt.Overtaken _ -> {} // built again, and its expected revisions are checked again
             }
         }
         // What the candidate depends on has changed each time while it was being found out.
@@ -374,7 +358,7 @@ public final class TransactionService implements AutoCloseable {
         try {
             return committer
                     .earlier(principal, idempotencyKey, settings.commitTimeout())
-                    .map(result -> visible.of(result, principal));
+                    .map(result -> visible.of(principal, result));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw PendingCommand.GIVEN_UP.asException();
@@ -393,159 +377,6 @@ public final class TransactionService implements AutoCloseable {
      */
     public void examine(Command command) {
         rights.check(command);
-    }
-
-    /**
-     * What a command would lead to, also if it is not valid or cannot be made as a whole. Works on the caller's thread, and nobody else
-     * waits for it. Its records and the revisions that it expects are not looked at.
-     *
-     * @throws FailureException with {@code Malformed} if the command is too large
-     */
-    public Preview preview(Command command) {
-        rights.checkBounds(command);
-        return preview(command, mistakes -> rights.authorize(command, Action.WRITE, mistakes));
-    }
-
-    private Preview preview(Command command, Function<Mistakes, List<Operation>> allowedOperations) {
-        Answers answers = Answers.none();
-        for (int i = 0; i <= settings.preparationsMax(); i++) {
-            Mistakes mistakes = Mistakes.tolerated(command);
-            var allowed = new Command(command.principal(), allowedOperations.apply(mistakes), "", "", Map.of(), true);
-            try {
-                Preview preview = committer.previews().of(allowed, mistakes, answers);
-                return preview.seen(dryRuns.of(allowed, preview.changes()), mistaken -> failures.of(command, mistaken));
-            } catch (UnansweredException e) {
-                answers = answers.with(e.questions());
-            }
-        }
-        throw new Failure.Unavailable("the preview", Duration.ofSeconds(1)).asException();
-    }
-
-    /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
-    public List<DestructiveEffect> effects(Principal principal, Preview preview) {
-        return effects.seenBy(principal, effects.of(preview), preview.changes());
-    }
-
-    /** The same for somebody else's difference, which the principal has to judge and may not be allowed to make. */
-    public List<DestructiveEffect> effects(Principal principal, Map<TargetId, TargetChange> changes) {
-        if (!effects.arePossible(changes.keySet())) {
-            return List.of();
-        }
-        var command = new Command(principal, DestructiveEffects.operations(changes));
-        return effects(principal, preview(command, _ -> command.operations()));
-    }
-
-    /** Whether a preview would still come to the same, as far as the configurations decide it. */
-    public boolean isCurrent(Preview preview) {
-        return committer.previews().isCurrent(preview);
-    }
-
-    /**
-     * Undoes a transaction with another one, which is authorised and validated like any: what it changed is as it was before.
-     *
-     * @param comment why; at most 1,000 characters; where empty, the history says what was undone
-     * @param dryRun whether to stop before the commit
-     * @throws FailureException with {@code NotFound} for an index that the history does not have, and for one that
-     *     {@code principal} may not see, {@code Denied} without the right to roll back, {@code FailedPrecondition} where what it
-     *     changed has changed since
-     */
-    public CommitResult rollBack(Principal principal, long index, String comment, boolean dryRun) {
-        return rollBack(new RollbackCommand(principal, index, comment, "", dryRun), () -> false);
-    }
-
-    /** The same, given up as {@link #commit(Command, BooleanSupplier)} is. */
-    public CommitResult rollBack(RollbackCommand request, BooleanSupplier abandoned) {
-        return rollBack(request, null, abandoned);
-    }
-
-    /** The same as a confirmed commit, unless {@code confirmation} is null. */
-    public CommitResult rollBack(
-            RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
-        for (int i = 0; i < settings.preparationsMax(); i++) {
-            try {
-                return tryToRollBack(request, confirmation, abandoned);
-            } catch (FailureException e) {
-                if (!(e.failure() instanceof Failure.Conflict)) {
-                    throw e;
-                }
-                // Somebody changed a target just now. Whether that is in the way is looked at again.
-            }
-        }
-        return tryToRollBack(request, confirmation, abandoned);
-    }
-
-    private CommitResult tryToRollBack(
-            RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
-        var key = IdempotencyKey.of(request);
-        Optional<CommitResult> earlier = key.isNone() ? Optional.empty() : earlier(request.principal(), key.text());
-        if (earlier.isEmpty()) {
-            CommitResult result =
-                    commit(undoing(request).awaiting(confirmation), key, AuditEvent.Action.ROLLBACK, abandoned);
-            Rollback.noteUndone(request.index(), result, store);
-            if (!request.dryRun()) {
-                confirmedCommits.undone(request.index());
-            }
-            return result;
-        }
-        long index = earlier.get().index();
-        if (!History.find(index, store).idempotencyKey().standsForSameAs(key)) {
-            throw new Failure.KeyReused(key.text(), index).asException();
-        }
-        return earlier.get();
-    }
-
-    /**
-     * The command that undoes a transaction now, for whoever commits something else with it. It is a {@code Conflict} if one of the targets
-     * changes before it is committed; then ask again.
-     *
-     * @throws FailureException as {@link #rollBack(Principal, long, String, boolean)}
-     */
-    public Command undoing(RollbackCommand request) {
-        Principal principal = request.principal();
-        long index = request.index();
-        Erasure.Latest erasure = Erasure.Latest.of(store);
-        Transaction transaction = History.find(index, store);
-        Predicate<TargetId> isGone =
-                target -> !EarlierTargets.areShownTo(principal, authorizer) && earlierTargets.addedBy(target) > index;
-        if (transaction.targets().keySet().stream()
-                .noneMatch(target -> rights.maySee(principal, target) && !isGone.test(target))) {
-            throw History.notFound(index).asException();
-        }
-        Rollback rollback = Rollback.of(transaction, targets);
-        rollback.requireOwnChanges();
-        rollback.protectRemovedTargets();
-        rollback.guardAgainstErasure(store, erasure);
-        Command command = rollback.command(request);
-        if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyOfServices()).keySet().stream()
-                        .anyMatch(isGone)
-                || !rights.mayDoAll(command, Action.ROLLBACK)
-                || !rights.mayDoAll(command, Action.WRITE)) {
-            // Without the places: the history does not show all of them to everybody.
-            var denied = new Failure.Denied(
-                    principal.subject() + " may not undo transaction " + index + ", or not all of what it changed");
-            audit.failed(command, AuditEvent.Action.ROLLBACK, denied, rights.isHidden(command));
-            throw denied.asException();
-        }
-        rollback.requireNoConflict(place ->
-                authorizer.decide(principal, Action.READ, place.target()).access(place.path()) != Access.NONE);
-        return command;
-    }
-
-    /** Undoes a transaction on all targets because the backend of one has refused it, and gives what to tell whoever made it. */
-    public Failure.Refused undo(Principal principal, TargetResult refusal) {
-        // Without the target: the readers of every other target of the transaction see the comment, too.
-        String reason = "a backend refused transaction " + refusal.index();
-        try {
-            CommitResult undone = confirmedCommits
-                    .undoRefused(principal, refusal.index())
-                    .orElseGet(
-                            () -> rollBack(RollbackCommand.automatic(principal, refusal.index(), reason), () -> false));
-            return new Failure.Refused(refusal.target(), refusal.index(), refusal.message(), undone.index());
-        } catch (FailureException e) {
-            String why = refusal.message() + "; it could not be undone: "
-                    + failures.of(principal, e.failure()).message();
-            return new Failure.Refused(refusal.target(), refusal.index(), why, 0);
-        }
     }
 
     private Revision revision(Command command) {

@@ -2,10 +2,10 @@ package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;

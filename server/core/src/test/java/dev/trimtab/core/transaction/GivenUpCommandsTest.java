@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.command.Command;
@@ -15,7 +16,6 @@ import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
-import dev.trimtab.core.commit.OvertakenException;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
@@ -100,7 +100,7 @@ class GivenUpCommandsTest {
         Steps.commit(committer, List.of(pen, order));
 
         assertThat(pen.result()).isCompletedExceptionally();
-        assertThat(order.result().exceptionNow()).isInstanceOf(OvertakenException.class);
+        assertThat(order.result()).isCompletedWithValue(new Attempt.Overtaken());
         assertThat(server.store().lastIndex()).isEqualTo(1);
     }
 

@@ -118,7 +118,7 @@ class HistoryTest {
     @Test
     void undoNamesNothingThatItsPrincipalMayNotRead() {
         var failure = catchThrowableOfType(
-                FailureException.class, () -> server.service().rollBack(CLERK, 7, "", false));
+                FailureException.class, () -> server.service().rollbacks().rollBack(CLERK, 7, "", false));
 
         assertThat(failure).hasMessage("something has changed since transaction 7; undo what came later first");
     }

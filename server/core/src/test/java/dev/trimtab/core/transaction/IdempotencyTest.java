@@ -115,8 +115,8 @@ class IdempotencyTest {
 
         Steps.commit(committer, List.of(first, second));
 
-        assertThat(first.result().resultNow().index()).isEqualTo(2);
-        assertThat(second.result().join().index()).isEqualTo(2);
+        assertThat(Steps.result(first).index()).isEqualTo(2);
+        assertThat(Steps.result(second).index()).isEqualTo(2);
     }
 
     private static PendingCommand pending() {

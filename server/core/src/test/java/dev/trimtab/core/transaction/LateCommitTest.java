@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.command.Command;
@@ -16,7 +17,6 @@ import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.commit.Committer;
 import dev.trimtab.core.commit.IdempotencyKeys;
-import dev.trimtab.core.commit.OvertakenException;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
@@ -105,10 +105,7 @@ class LateCommitTest {
         Steps.commit(committer, List.of(ink, order));
 
         assertThat(List.of(ink, order))
-                .allSatisfy(one -> assertThat(one.result())
-                        .failsWithin(Duration.ZERO)
-                        .withThrowableThat()
-                        .withCauseInstanceOf(OvertakenException.class));
+                .allSatisfy(one -> assertThat(one.result()).isCompletedWithValue(new Attempt.Overtaken()));
         assertThat(changesOfShopAfterRestart()).isEqualTo(2);
     }
 
@@ -117,7 +114,7 @@ class LateCommitTest {
         CommitResult pen = server.commit(ADD_PEN);
         commitLate(ADD_INK);
 
-        CommitResult undone = server.service().rollBack(ADMIN, pen.index(), "", false);
+        CommitResult undone = server.service().rollbacks().rollBack(ADMIN, pen.index(), "", false);
 
         assertThat(undone.revisions()).containsExactly(Map.entry(SHOP, new Revision(3)));
     }
@@ -144,8 +141,8 @@ class LateCommitTest {
 
         Steps.commit(committer(), List.of(pen, order));
 
-        assertThat(pen.result().resultNow().index()).isEqualTo(2);
-        assertThat(order.result().resultNow().index()).isEqualTo(3);
+        assertThat(Steps.result(pen).index()).isEqualTo(2);
+        assertThat(Steps.result(order).index()).isEqualTo(3);
         assertThat(changesOfShopAfterRestart()).isEqualTo(2);
     }
 

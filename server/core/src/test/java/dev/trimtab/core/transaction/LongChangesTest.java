@@ -182,7 +182,7 @@ class LongChangesTest {
     }
 
     private static long index(PendingCommand pending) {
-        return pending.result().resultNow().index();
+        return Steps.result(pending).index();
     }
 
     private static PendingCommand pending(BooleanSupplier abandoned, Operation... operations) {

@@ -137,7 +137,7 @@ class MigrationChainTest {
                     .containsExactly(
                             "lost /early: 'e'; from m 1.0.0 to m 2.0.0: it went early",
                             "lost /late: 'l'; from m 2.0.0 to m 3.0.0: it went late");
-            server.service().rollBack(ADMIN, result.index(), "", false);
+            server.service().rollbacks().rollBack(ADMIN, result.index(), "", false);
             assertThat(config(server)).contains("\"x\"", "\"e\"", "\"l\"");
         }
     }

@@ -118,7 +118,7 @@ class MigrationInTransactionsTest {
                         "lost /@/m:seen",
                         "lost /@below[node=/box[name=a\\]]/m:seen",
                         "lost /@below[node=/box[name=a\\]/colour]/m:seen");
-        server.service().rollBack(ADMIN, result.index(), "", false);
+        server.service().rollbacks().rollBack(ADMIN, result.index(), "", false);
         assertThat(annotated()).isEqualTo(before);
     }
 
@@ -165,7 +165,7 @@ class MigrationInTransactionsTest {
     void migrationIsRolledBackToTheValueWithEverythingThatWasLost() {
         long index = commit(version("2.0.0")).index();
 
-        server.service().rollBack(ADMIN, index, "", false);
+        server.service().rollbacks().rollBack(ADMIN, index, "", false);
 
         assertThat(model()).isEqualTo("1.0.0");
         assertThat(config()).contains("\"colour\":\"red\"", "\"size\":7");
@@ -180,7 +180,7 @@ class MigrationInTransactionsTest {
         commit(update(TARGET, "/box[name=b]", "{}"));
 
         var failure = catchThrowableOfType(
-                FailureException.class, () -> server.service().rollBack(ADMIN, index, "", false));
+                FailureException.class, () -> server.service().rollbacks().rollBack(ADMIN, index, "", false));
 
         assertThat(failure.failure()).isInstanceOf(Failure.FailedPrecondition.class);
         assertThat(failure).hasMessageContaining("target t has changed since transaction " + index);
@@ -192,7 +192,7 @@ class MigrationInTransactionsTest {
         long index = commit(update(TARGET, "/box[name=b]", "{}")).index();
 
         var failure = catchThrowableOfType(
-                FailureException.class, () -> server.service().rollBack(WRITER, index, "", false));
+                FailureException.class, () -> server.service().rollbacks().rollBack(WRITER, index, "", false));
 
         assertThat(failure.failure()).isInstanceOf(Failure.Denied.class);
         assertThat(config()).contains("\"b\"");
@@ -207,7 +207,7 @@ class MigrationInTransactionsTest {
                 .index();
         commit(update(TARGET, "/box[name=c]", "{\"size\":1}"));
 
-        CommitResult undone = server.service().rollBack(ADMIN, index, "", false);
+        CommitResult undone = server.service().rollbacks().rollBack(ADMIN, index, "", false);
 
         assertThat(config())
                 .contains("\"size\":7", "\"colour\":\"red\"", "\"c\"")
@@ -224,7 +224,7 @@ class MigrationInTransactionsTest {
                 .index();
         assertThat(server.targets().find(TARGET)).isEmpty();
 
-        server.service().rollBack(ADMIN, index, "", false);
+        server.service().rollbacks().rollBack(ADMIN, index, "", false);
 
         assertThat(config()).contains("red");
     }
@@ -243,11 +243,11 @@ class MigrationInTransactionsTest {
     private void assertRemovedOnlyWithoutLaterChange(TargetId target, long added) {
         long later = commit(update(target, "/box[name=later]/size", "1")).index();
 
-        assertThatThrownBy(() -> server.service().rollBack(ADMIN, added, "", false))
+        assertThatThrownBy(() -> server.service().rollbacks().rollBack(ADMIN, added, "", false))
                 .hasMessageContaining("target " + target + " has changed since");
 
-        server.service().rollBack(ADMIN, later, "", false);
-        server.service().rollBack(ADMIN, added, "", false);
+        server.service().rollbacks().rollBack(ADMIN, later, "", false);
+        server.service().rollbacks().rollBack(ADMIN, added, "", false);
         assertThat(server.targets().find(target)).isEmpty();
     }
 
@@ -257,7 +257,7 @@ class MigrationInTransactionsTest {
         commit(update(TARGET, "/box[name=a]/size", "9"));
 
         var failure = catchThrowableOfType(
-                FailureException.class, () -> server.service().rollBack(ADMIN, index, "", false));
+                FailureException.class, () -> server.service().rollbacks().rollBack(ADMIN, index, "", false));
 
         assertThat(failure).hasMessageContaining("/box[name=a]/size of target t has changed since");
     }
@@ -272,7 +272,7 @@ class MigrationInTransactionsTest {
         commit(update(TARGET, "/box[name=a]/size", "9"), update(TARGET, "/box[name=b]/size", "1"));
 
         var failure = catchThrowableOfType(
-                FailureException.class, () -> server.service().rollBack(ADMIN, index, "", false));
+                FailureException.class, () -> server.service().rollbacks().rollBack(ADMIN, index, "", false));
 
         assertThat(failure.failure())
                 .isEqualTo(new Failure.FailedPrecondition(

@@ -84,7 +84,7 @@ final class OneTarget implements AutoCloseable {
 
     /** Undoes a transaction. */
     void rollBack(CommitResult result) {
-        server.service().rollBack(TestServer.ADMIN, result.index(), "", false);
+        server.service().rollbacks().rollBack(TestServer.ADMIN, result.index(), "", false);
     }
 
     /** What a transaction changed of the target. */

@@ -134,7 +134,7 @@ class PipelineTest {
     void changeIsBuiltOnTopOfTheOneThatIsBeingWritten() {
         PendingCommand order = commitWhileThePenIsWritten(ORDER_PEN);
 
-        assertThat(order.result().resultNow().index()).isEqualTo(3);
+        assertThat(Steps.result(order).index()).isEqualTo(3);
     }
 
     @Test
@@ -149,7 +149,8 @@ class PipelineTest {
 
         Steps.commit(committer, Stream.concat(items.stream(), orders.stream()).toList());
 
-        assertThat(orders).allSatisfy(order -> assertThat(order.result()).isCompleted());
+        assertThat(orders)
+                .allSatisfy(order -> assertThat(Steps.result(order).index()).isPositive());
         assertThat(memory.lastIndex()).isEqualTo(1L + items.size() + orders.size());
     }
 
@@ -160,7 +161,7 @@ class PipelineTest {
         committer.offer(followedBy(CREATE_PEN, List.of(followedBy(ORDER_PEN, List.of(last)))));
         Steps.until(committer, last.result()::isDone);
 
-        assertThat(last.result()).isCompleted();
+        assertThat(Steps.result(last).index()).isPositive();
         assertThat(batchSizes).containsExactly(1, 1, 2);
     }
 

@@ -128,7 +128,7 @@ class PluginValidationTest {
         assertThat(proposed.getLast().context()).containsOnlyKeys(Path.parse("/item[name=ink]"));
         assertThat(proposed.getLast().isUndo()).isFalse();
 
-        server.service().rollBack(TestServer.ADMIN, index, "", false);
+        server.service().rollbacks().rollBack(TestServer.ADMIN, index, "", false);
 
         assertThat(proposed.getLast().isUndo()).isTrue();
     }

@@ -62,7 +62,7 @@ final class PreviewTest {
     }
 
     private Preview preview(Operation... operations) {
-        return server.service().preview(new Command(TestServer.ADMIN, List.of(operations)));
+        return server.service().previews().preview(new Command(TestServer.ADMIN, List.of(operations)));
     }
 
     private static String text(Preview preview, TargetId target) {
@@ -137,10 +137,10 @@ final class PreviewTest {
 
         server.commit(update(TargetId.SYSTEM, "/system/targets/target[name=other]", "{'model':'m','version':'1.0.0'}"));
 
-        assertThat(server.service().isCurrent(preview)).isFalse();
+        assertThat(server.service().previews().isCurrent(preview)).isFalse();
         var again = preview(update(ONE, "/room[name=den]", "{}"));
-        assertThat(server.service().isCurrent(again)).isTrue();
+        assertThat(server.service().previews().isCurrent(again)).isTrue();
         server.commit(update(ONE, "/room[name=loft]", "{}"));
-        assertThat(server.service().isCurrent(again)).isFalse();
+        assertThat(server.service().previews().isCurrent(again)).isFalse();
     }
 }

@@ -162,12 +162,12 @@ class ReferencesBetweenTargetsTest {
         long stocked = server.commit(update(DEPOT, "/shelf[name=a]/item[name=glue]", "{}"))
                 .index();
         server.commit(order(ROME, 2, "glue"));
-        assertThatThrownBy(() -> server.service().rollBack(ADMIN, stocked, "", false))
+        assertThatThrownBy(() -> server.service().rollbacks().rollBack(ADMIN, stocked, "", false))
                 .hasMessageContaining("is still used by");
 
         long cancelled = server.commit(delete(ROME, "/order[id=2]")).index();
-        server.service().rollBack(ADMIN, stocked, "", false);
-        assertThatThrownBy(() -> server.service().rollBack(ADMIN, cancelled, "", false))
+        server.service().rollbacks().rollBack(ADMIN, stocked, "", false);
+        assertThatThrownBy(() -> server.service().rollbacks().rollBack(ADMIN, cancelled, "", false))
                 .hasMessageContaining("item[name=glue]");
     }
 

@@ -141,7 +141,7 @@ public final class ChangeRequests {
     /** What a request that is still open would destroy now. */
     public List<DestructiveEffect> effects(Principal principal, View view) {
         return view.status().isOpen() && !view.request().callsAction()
-                ? kernel.transactions().effects(principal, requests.changes(view.request()))
+                ? kernel.transactions().previews().effects(principal, requests.changes(view.request()))
                 : List.of();
     }
 

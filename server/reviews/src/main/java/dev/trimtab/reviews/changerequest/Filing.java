@@ -7,7 +7,7 @@ import dev.trimtab.core.admission.Call;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.RecordChange;
@@ -154,7 +154,7 @@ public final class Filing {
 
     /** Services tell an undo from its operations: only the undo gives adopted values back, for example. */
     private Optional<Referral> ofUndoAlone(Command command) {
-        return !command.isUndo()
+        return !command.is(Trait.UNDO)
                 ? Optional.empty()
                 : Referral.among(
                                 kernel.transactions().commit(command.asDryRun()).objections())
@@ -191,7 +191,7 @@ public final class Filing {
                     command.operations().stream()
                             .filter(operation -> !(operation instanceof Operation.Require))
                             .toList());
-            if (command.isUndo()) {
+            if (command.is(Trait.UNDO)) {
                 kernel.transactions().commit(command.asDryRun()); // fails if an erasure has missed the change set
             }
             View view = request(author, id, comment, true);
@@ -270,7 +270,7 @@ public final class Filing {
         if (known.isPresent()) {
             return refusal(needed, known.get());
         }
-        boolean isGit = author.source() == Source.GIT;
+        boolean isGit = author.source().is(Trait.FROM_FILES);
         if (isGit
                 && !isWhole
                 && needed.outputs().isEmpty()
@@ -278,7 +278,7 @@ public final class Filing {
             return refusal(
                     needed, "it is not requested yet", "", Duration.ZERO); // the other targets may go on without it
         }
-        if (!isGit && author.source() != Source.WORKFLOW) {
+        if (!author.source().is(Trait.REQUESTS_APPROVAL)) {
             return refusal(needed, way(author, needed), "", Duration.ZERO);
         }
         try {

@@ -59,7 +59,7 @@ final class Reviews {
     Review of(Principal principal, Drafts.Draft draft) {
         var key = new Key(principal, draft.record().version());
         Review known = reviews.getIfPresent(key);
-        if (known != null && transactions.isCurrent(known.preview())) {
+        if (known != null && transactions.previews().isCurrent(known.preview())) {
             return known;
         }
         ChangeSet set = draft.set();
@@ -103,7 +103,7 @@ final class Reviews {
     }
 
     Preview preview(Principal principal, List<Operation> operations) {
-        return transactions.preview(new Command(principal, operations, "", "", Map.of(), true));
+        return transactions.previews().preview(new Command(principal, operations, "", "", Map.of(), true));
     }
 
     /** The path as the model writes it; as it is for a target that the preview does not know. */

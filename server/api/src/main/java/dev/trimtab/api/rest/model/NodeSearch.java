@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.LeafType;
@@ -51,7 +51,7 @@ record NodeSearch(List<String> words, Predicate<SchemaNode> kind, int limit) {
     }
 
     private static boolean isMeasurable(SchemaNode leaf) {
-        return LeafPattern.isNumber(leaf) || leaf.type().resolved().base() == LeafType.Base.BOOLEAN;
+        return LeafValues.isNumber(leaf) || leaf.type().resolved().base() == LeafType.Base.BOOLEAN;
     }
 
     ObjectNode in(LoadedModel model, Map<String, ObjectNode> hints) {

@@ -139,10 +139,12 @@ public final class Changes {
                 new RollbackCommand(principal, index, options.comment(), options.idempotencyKey(), options.dryRun());
         CommitResult result = orRequest(
                 options,
-                () -> services.transactions().rollBack(request, options.confirmation(), options.abandoned()),
+                () -> services.transactions()
+                        .rollbacks()
+                        .rollBack(request, options.confirmation(), options.abandoned()),
                 () -> services.changeRequests()
                         .filing()
-                        .request(services.transactions().undoing(request)));
+                        .request(services.transactions().rollbacks().undoing(request)));
         return undoneIfRefused(principal, result, options);
     }
 
@@ -246,7 +248,7 @@ public final class Changes {
 
     /** Adds the destructive effects of a change set that is valid. */
     void addEffects(Principal principal, Preview preview, ObjectNode body) {
-        addEffects(services.transactions().effects(principal, preview), body);
+        addEffects(services.transactions().previews().effects(principal, preview), body);
     }
 
     public static void addEffects(List<DestructiveEffect> effects, ObjectNode body) {

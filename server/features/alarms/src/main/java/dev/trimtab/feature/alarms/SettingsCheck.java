@@ -6,10 +6,10 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.port.alarm.Resource;
-import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
@@ -121,7 +121,7 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
     private Optional<String> problem(String text, Write write) {
         try {
             Resource resource = Resource.parse(text);
-            var nodes = new LeafPattern(resource.path());
+            var nodes = new RulePattern(resource.path());
             boolean isUnknown = write.model(resource.target())
                     .filter(model -> nodes.node(model).isEmpty())
                     .filter(model -> versions(model.id().name()).stream()

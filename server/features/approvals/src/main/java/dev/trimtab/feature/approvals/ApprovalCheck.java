@@ -6,7 +6,7 @@ import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;

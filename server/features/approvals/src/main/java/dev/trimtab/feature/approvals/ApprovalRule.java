@@ -2,7 +2,7 @@ package dev.trimtab.feature.approvals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.trimtab.core.authz.PathRule;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
@@ -85,19 +85,19 @@ public record ApprovalRule(
 
     /** Whether a node is at, below or above one of its places. */
     boolean concerns(TargetId target, Path node) {
-        return places(target).stream().anyMatch(place -> PathRule.touches(place, node));
+        return places(target).stream().anyMatch(place -> new RulePattern(place).touchesQuery(node));
     }
 
     /** Whether one of its paths names an action. A path above the action protects only values. */
     boolean concernsCall(TargetId target, Path action) {
         return places(target).stream()
-                .anyMatch(place ->
-                        place.elements().size() >= action.elements().size() && PathRule.touches(place, action));
+                .anyMatch(place -> place.elements().size() >= action.elements().size()
+                        && new RulePattern(place).touchesQuery(action));
     }
 
     private static boolean changes(Edit edit, Path place) {
         Path at = Annotations.governed(edit.path());
-        if (!PathRule.touches(place, at)) {
+        if (!new RulePattern(place).touchesQuery(at)) {
             return false;
         }
         int depth = at.elements().size();

@@ -3,7 +3,7 @@ package dev.trimtab.feature.approvals;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;

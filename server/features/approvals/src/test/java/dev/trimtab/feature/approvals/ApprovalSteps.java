@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.access.identity.Account;
-import dev.trimtab.access.ownership.Place;
 import dev.trimtab.api.sequence.BrokenInvariant;
 import dev.trimtab.api.sequence.Step;
 import dev.trimtab.api.sequence.Steps;
@@ -13,6 +12,7 @@ import dev.trimtab.api.sequence.Values;
 import dev.trimtab.api.sequence.Verbs;
 import dev.trimtab.api.sequence.World;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.TargetChange;
@@ -106,7 +106,7 @@ public final class ApprovalSteps implements Steps {
             world.targets().forEach(target -> judged.put(target, wanted(target)));
         } else if (!rule.isMissingNode()) {
             var target = new TargetId(rule.at("/target/0").asText());
-            var place = new Place(Path.parse(rule.at("/path/0").asText()));
+            var place = new RulePattern(Path.parse(rule.at("/path/0").asText()));
             committed.stream()
                     .filter(one -> one.targets().containsKey(target))
                     .forEach(one -> check(one, target, place));
@@ -123,7 +123,7 @@ public final class ApprovalSteps implements Steps {
     }
 
     /** The end of an override may bring back what was judged. */
-    private void check(Transaction transaction, TargetId target, Place place) {
+    private void check(Transaction transaction, TargetId target, RulePattern place) {
         TargetChange change = requireNonNull(transaction.targets().get(target));
         boolean isRestoring = transaction.principal().equals("services");
         for (Edit edit : change.edits()) {

@@ -3,10 +3,10 @@ package dev.trimtab.feature.loops;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.tree.Edit;
@@ -35,8 +35,8 @@ record BackOffs(SystemSection<SortedMap<String, Loop>> section, MarkStore marks)
     public Verdict check(Write write) {
         Map<String, Loop> loops = section.in(write.system());
         Principal by = write.command().principal();
-        boolean isTimer = write.source() == Source.PENDING_UNDO && by.source() == Source.SERVER;
-        if (write.command().dryRun() || isTimer || by.source() == Source.UPGRADE || loops.containsKey(by.subject())) {
+
+        if (write.command().dryRun() || write.source().is(Trait.UNATTENDED) || loops.containsKey(by.subject())) {
             return Verdict.ALLOW;
         }
         List<RecordChange> backOffs = new ArrayList<>();

@@ -4,9 +4,9 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.SystemSection;
-import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ record LoopSettings(SystemSection<SortedMap<String, Loop>> section) implements A
         return rules;
     }
 
-    private static RulePaths paths(Loop loop, String name, LeafPattern leaves, Set<TargetId> targets) {
+    private static RulePaths paths(Loop loop, String name, RulePattern leaves, Set<TargetId> targets) {
         return new RulePaths(
                 name + " of loop " + loop.name(),
                 loop.path(),

@@ -1,7 +1,8 @@
 package dev.trimtab.feature.loops;
 
 import dev.trimtab.core.admission.Verdict;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
@@ -87,14 +88,14 @@ final class LoopValidation {
         }
     }
 
-    private Optional<SchemaNode> leaf(Path at, TargetId target, LeafPattern pattern, boolean needsNumbers) {
+    private Optional<SchemaNode> leaf(Path at, TargetId target, RulePattern pattern, boolean needsNumbers) {
         Optional<LoadedModel> model = models.apply(target);
         Optional<SchemaNode> leaf = model.flatMap(pattern::in);
         if (model.isEmpty()) {
             add(at, pattern, "there is no target " + target + " yet; add it first");
         } else if (leaf.isEmpty()) {
             add(at, pattern, "the model of target " + target + " has no such leaf");
-        } else if (needsNumbers && !LeafPattern.isNumber(leaf.get())) {
+        } else if (needsNumbers && !LeafValues.isNumber(leaf.get())) {
             add(at, pattern, "the leaf is no number");
         }
         return leaf;
@@ -104,7 +105,7 @@ final class LoopValidation {
         return loop.path().child(new PathElement(list, Map.of("name", name))).child("path");
     }
 
-    private void add(Path at, LeafPattern value, String message) {
+    private void add(Path at, RulePattern value, String message) {
         violations.add(new Violation(at, "guard-rail", value.toString(), message, null));
     }
 }

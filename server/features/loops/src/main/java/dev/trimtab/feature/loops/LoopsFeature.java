@@ -7,6 +7,8 @@ import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.StopValue;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.instruments.metrics.Samples;
@@ -29,6 +31,11 @@ public final class LoopsFeature implements Feature {
     @Override
     public List<AdmissionCheck> checks() {
         return loops.guard();
+    }
+
+    @Override
+    public List<StopValue> stops() {
+        return List.of(new StopValue(RulePattern.parse("/system/loops/loop/mode"), "\"paused\""));
     }
 
     @Override

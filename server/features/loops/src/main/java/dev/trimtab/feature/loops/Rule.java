@@ -1,7 +1,8 @@
 package dev.trimtab.feature.loops;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.read.LeafValues;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Rule(
         String name,
-        LeafPattern leaves,
+        RulePattern leaves,
         @Nullable BigDecimal min,
         @Nullable BigDecimal max,
         @Nullable BigDecimal maxStep,
@@ -23,7 +24,7 @@ record Rule(
     static Rule parse(JsonNode json) {
         return new Rule(
                 json.path("name").asText(),
-                LeafPattern.parse(json.path("path").asText()),
+                RulePattern.parse(json.path("path").asText()),
                 Loop.number(json, "min"),
                 Loop.number(json, "max"),
                 Loop.number(json, "max-step"),
@@ -40,13 +41,13 @@ record Rule(
         String after = change.after();
         if (!values.isEmpty()
                 && (after == null
-                        || values.stream().noneMatch(value -> LeafPattern.isSpelling(change.schema(), value, after)))) {
+                        || values.stream().noneMatch(value -> LeafValues.isSpelling(change.schema(), value, after)))) {
             throw loop.refusal("value", name, change.path() + " may only be " + String.join(", ", values));
         }
         if (!needsNumbers()) {
             return;
         }
-        if (after == null || !LeafPattern.isNumber(change.schema())) {
+        if (after == null || !LeafValues.isNumber(change.schema())) {
             throw loop.refusal("range", name, change.path() + " must stay a number");
         }
         var number = new BigDecimal(after);

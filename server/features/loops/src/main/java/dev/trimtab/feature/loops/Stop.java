@@ -1,10 +1,11 @@
 package dev.trimtab.feature.loops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.Comparison;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Path;
@@ -18,25 +19,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target where the leaves are; null for the target that the loop changes
  */
-record Stop(String name, @Nullable TargetId target, LeafPattern leaves, Comparison comparison, boolean stopsIfMissing) {
+record Stop(String name, @Nullable TargetId target, RulePattern leaves, Comparison comparison, boolean stopsIfMissing) {
 
     static Stop parse(JsonNode json) {
 
         return new Stop(
                 json.path("name").asText(),
                 json.has("target") ? new TargetId(json.path("target").asText()) : null,
-                LeafPattern.parse(json.path("path").asText()),
+                RulePattern.parse(json.path("path").asText()),
                 Comparison.parse(json),
                 json.path("if-missing").asText().equals("stop"));
     }
 
     /** Refuses the change of a leaf while the condition is true. The value is not told: the loop may lack the right to read it. */
     void check(Loop loop, TargetId changed, Path leaf, Targets targets) {
-        LeafPattern relevant = target == null ? leaves.beside(leaf) : leaves;
+        RulePattern relevant = target == null ? leaves.beside(leaf) : leaves;
         Optional<TargetView> view = targets.find(target == null ? changed : target);
         List<Boolean> verdicts = view.flatMap(one -> leaves.in(one.model()))
                 .filter(comparison::fits)
-                .map(schema -> relevant.values(new VisibleTarget(view.orElseThrow(), Visibility.ALL)).stream()
+                .map(schema -> LeafValues.of(relevant, new VisibleTarget(view.orElseThrow(), Visibility.ALL)).stream()
                         .map(found -> comparison.holds(schema, found.text()))
                         .toList())
                 .orElse(List.of());

@@ -1,10 +1,11 @@
 package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.Comparison;
 import dev.trimtab.core.read.DataNode;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Content;
@@ -112,12 +113,12 @@ final class SoakGate {
     private void bound(JsonNode bound) {
         VisibleTarget target = call.targets().apply(bound.path("target").asText(ownTarget));
         String subject = "the bound " + bound.path("name").asText();
-        var leaves = LeafPattern.parse(bound.path("path").asText());
+        var leaves = RulePattern.parse(bound.path("path").asText());
         SchemaNode leaf = leaves.in(target.model())
-                .filter(LeafPattern::isNumber)
+                .filter(LeafValues::isNumber)
                 .orElseThrow(
                         () -> new Failure.FailedPrecondition(subject + " names no number: " + leaves).asException());
-        List<LeafPattern.Found> values = leaves.values(target);
+        List<LeafValues.Found> values = LeafValues.of(leaves, target);
         if (values.isEmpty()) {
             unknown.add(subject + " has no value");
         }

@@ -21,7 +21,11 @@ final class HiddenEffectsTest {
 
             assertThat(List.of(
                             lab.transactions.commit(delete.asDryRun()).effects(),
-                            lab.transactions.effects(Lab.ALICE, lab.transactions.preview(delete)),
+                            lab.transactions
+                                    .previews()
+                                    .effects(
+                                            Lab.ALICE,
+                                            lab.transactions.previews().preview(delete)),
                             lab.transactions.commit(delete).effects()))
                     .allSatisfy(effects -> assertThat(effects)
                             .singleElement()

@@ -241,7 +241,7 @@ final class Lab implements AutoCloseable {
     }
 
     CommitResult undo(Principal principal, CommitResult done) {
-        return transactions.rollBack(principal, done.index(), "", false);
+        return transactions.rollbacks().rollBack(principal, done.index(), "", false);
     }
 
     String refusal(Operation... operations) {

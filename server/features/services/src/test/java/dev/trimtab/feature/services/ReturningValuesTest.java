@@ -53,7 +53,7 @@ class ReturningValuesTest {
         lab.restart();
 
         var always = new Operation.Condition(0, (_, _, _) -> Optional.empty());
-        lab.commit(ADMIN.as(Source.SERVICE), new Operation.Require(new TargetId("core"), Path.parse(ENTRY), always));
+        lab.commit(ADMIN.as(Source.RENDERER), new Operation.Require(new TargetId("core"), Path.parse(ENTRY), always));
 
         assertThat(lab.get("core", "/acl")).isEqualTo(ACL.replace("{'name':'y'},", ""));
     }

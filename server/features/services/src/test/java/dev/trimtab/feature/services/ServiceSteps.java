@@ -194,6 +194,7 @@ public final class ServiceSteps implements Steps {
     private void checkDeletion(ServiceInstance instance) {
         Preview preview = world.platform()
                 .transactions()
+                .previews()
                 .preview(new Command(World.ANN, List.of(new Operation.Delete(instance.target(), instance.path()))));
         boolean isHeld = false;
         for (TargetId target : world.targets()) {

@@ -96,7 +96,8 @@ final class KeyErasureTest extends SimsFixture {
         ok(rest.delete(CARD));
         var admin = new Principal("admin", Set.of(Account.ADMINISTRATOR), "test");
         TransactionService transactions = rest.platform.transactions();
-        Command undo = transactions.undoing(new RollbackCommand(admin, rest.store.lastIndex(), "", "", false));
+        Command undo =
+                transactions.rollbacks().undoing(new RollbackCommand(admin, rest.store.lastIndex(), "", "", false));
 
         ok(erase(FIRST));
 

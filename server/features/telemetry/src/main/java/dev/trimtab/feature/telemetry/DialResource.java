@@ -9,7 +9,7 @@ import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.feature.telemetry.dial.Dials;
@@ -68,7 +68,7 @@ record DialResource(ReadService reads, Dials dials) {
                                             0, Duration.between(one.time(), now).toMillis()),
                                     3));
         }
-        LeafPattern.Found setting = one.setting();
+        LeafValues.Found setting = one.setting();
         if (setting != null) {
             json.putObject("setting").put("path", setting.path().toString()).put("value", setting.text());
         }

@@ -2,9 +2,9 @@ package dev.trimtab.feature.alarms.list;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Resource;
-import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.model.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -60,7 +60,7 @@ public record Shelf(
     private static Predicate<Resource> matcher(String text) {
         try {
             Resource own = Resource.parse(text);
-            var pattern = new LeafPattern(own.path());
+            var pattern = new RulePattern(own.path());
             int depth = pattern.path().elements().size();
             return other -> {
                 Path path = own.target().equals(other.target()) ? other.path() : null;

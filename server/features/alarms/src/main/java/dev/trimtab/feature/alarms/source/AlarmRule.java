@@ -1,9 +1,9 @@
 package dev.trimtab.feature.alarms.source;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.Comparison;
-import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -27,7 +27,7 @@ public record AlarmRule(
         String text,
         String model,
         Set<String> targets,
-        LeafPattern leaves,
+        RulePattern leaves,
         Comparison raises,
         Comparison lasts,
         Duration duration,
@@ -49,11 +49,11 @@ public record AlarmRule(
     }
 
     /** A text that is no path, such as one with a key twice, names no leaf. */
-    private static LeafPattern leaves(String text) {
+    private static RulePattern leaves(String text) {
         try {
-            return LeafPattern.parse(text);
+            return RulePattern.parse(text);
         } catch (IllegalArgumentException _) {
-            return new LeafPattern(Path.ROOT);
+            return new RulePattern(Path.ROOT);
         }
     }
 

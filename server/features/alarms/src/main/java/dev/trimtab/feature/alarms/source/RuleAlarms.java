@@ -1,6 +1,7 @@
 package dev.trimtab.feature.alarms.source;
 
 import dev.trimtab.api.rest.http.Urls;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -9,7 +10,7 @@ import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
@@ -48,7 +49,7 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
 
     private static void check(AlarmRule rule, SchemaNode leaf, VisibleTarget view, Findings findings) {
         TargetId target = view.view().snapshot().target();
-        for (LeafPattern.Found value : rule.leaves().values(view)) {
+        for (LeafValues.Found value : LeafValues.of(rule.leaves(), view)) {
             if (!rule.lasts().holds(leaf, value.text())) {
                 continue;
             }
@@ -72,7 +73,7 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
     private static boolean isUnknown(AlarmId id, AlarmRule rule, VisibleTarget view) {
         Path leaf = id.resource().path();
         return rule.leaves().matches(leaf)
-                && new LeafPattern(leaf).values(view).isEmpty()
+                && LeafValues.of(new RulePattern(leaf), view).isEmpty()
                 && (entryOf(leaf).isRoot()
                         || !view.find(entryOf(leaf), Content.ALL, false).isEmpty());
     }

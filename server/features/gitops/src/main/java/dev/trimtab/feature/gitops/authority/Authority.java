@@ -2,8 +2,8 @@ package dev.trimtab.feature.gitops.authority;
 
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Owner;
-import dev.trimtab.access.ownership.Place;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.feature.gitops.settings.LatchPolicy;
 import dev.trimtab.feature.gitops.settings.Repositories;
@@ -34,7 +34,7 @@ public final class Authority {
      */
     public record Rule(
             String name,
-            Place place,
+            RulePattern place,
             Owner owner,
             boolean acceptsCommits,
             @Nullable LatchPolicy latch) {}
@@ -59,8 +59,8 @@ public final class Authority {
                             null)));
         }
         boolean isFollowed = repository != null && repository.follow() != null;
-        rules.add(new Rule("", new Place(Path.ROOT), isFollowed ? Owner.GIT : Owner.TRIMTAB, isFollowed, null));
-        rules.sort(Comparator.comparing(Rule::place, Place.BY_WEIGHT));
+        rules.add(new Rule("", new RulePattern(Path.ROOT), isFollowed ? Owner.GIT : Owner.TRIMTAB, isFollowed, null));
+        rules.sort(Comparator.comparing(Rule::place, RulePattern.BY_WEIGHT));
     }
 
     /** Who applies commits and latches values. */

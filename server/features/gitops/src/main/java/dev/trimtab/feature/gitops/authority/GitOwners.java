@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Owner;
 import dev.trimtab.access.ownership.OwnerSource;
-import dev.trimtab.access.ownership.Place;
 import dev.trimtab.access.ownership.Share;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.feature.gitops.files.Layout;
@@ -111,7 +111,7 @@ public record GitOwners(Authorities authorities, GitProtection protection, Secre
     }
 
     private static RulePaths paths(
-            Repositories all, RepositorySettings repository, String name, Set<String> targets, Place place) {
+            Repositories all, RepositorySettings repository, String name, Set<String> targets, RulePattern place) {
         return new RulePaths(
                 name + " of repository " + repository.name(),
                 Repositories.entry(repository.name()),

@@ -5,12 +5,12 @@ import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Guesses;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.BlockedException;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
 import dev.trimtab.engine.failure.Failure;
@@ -91,7 +91,7 @@ public final class GitProtection {
         if (repositories.all().isEmpty()) {
             return Verdict.ALLOW;
         }
-        if (write.source() == Source.GIT) {
+        if (write.source().is(Trait.FROM_FILES)) {
             write.parts()
                     .forEach((target, part) -> part.rendered()
                             .ifPresent(rendered -> new Transfers(

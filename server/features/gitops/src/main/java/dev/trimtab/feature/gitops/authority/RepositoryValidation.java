@@ -1,11 +1,11 @@
 package dev.trimtab.feature.gitops.authority;
 
-import dev.trimtab.access.ownership.Place;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.failure.Failure;
@@ -23,7 +23,7 @@ public record RepositoryValidation(Authorities authorities, RevisionMarks marks)
     public Verdict check(Write write) {
         Candidate.Part system = write.parts().get(TargetId.SYSTEM);
         if (system == null
-                || system.edits().stream().noneMatch(edit -> new Place(Repositories.PATH).touches(edit.path()))) {
+                || system.edits().stream().noneMatch(edit -> new RulePattern(Repositories.PATH).touches(edit.path()))) {
             return Verdict.ALLOW;
         }
         Repositories before = authorities.repositories(write.system());

@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops.authority;
 
-import dev.trimtab.access.ownership.Place;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -29,7 +29,7 @@ public record StopRecords(Authorities authorities) implements AdmissionCheck {
             return Verdict.ALLOW;
         }
         List<Path> changed = system.edits().stream().map(Edit::path).toList();
-        if (write.source() != Source.STOP) {
+        if (!write.source().is(Trait.STOPS)) {
             return new Verdict.Allow(authorities.overrides().endStops(changed));
         }
         var authority = new Authority(TargetId.SYSTEM, authorities.repositories(write.system()), List.of());
@@ -37,7 +37,9 @@ public record StopRecords(Authorities authorities) implements AdmissionCheck {
                 .filter(authority::isLocked)
                 .map(path -> authorities
                         .overrides()
-                        .beginStop(new Place(path), write.command().principal().subject()))
+                        .beginStop(
+                                new RulePattern(path),
+                                write.command().principal().subject()))
                 .toList());
     }
 }

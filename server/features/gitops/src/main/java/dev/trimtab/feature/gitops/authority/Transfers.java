@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops.authority;
 
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.WithoutServices;
 import dev.trimtab.core.command.BlockedException;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.gitops.plan;
 
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Mistake;
@@ -120,7 +120,7 @@ public record Planner(
         if (plan.operations().isEmpty()) {
             return Map.of();
         }
-        Preview preview = transactions.preview(new Command(principal, plan.operations()));
+        Preview preview = transactions.previews().preview(new Command(principal, plan.operations()));
         List<Mistake> mistakes = Stream.concat(preview.refused().stream(), preview.broken().stream())
                 .filter(mistake -> mistake.target().equals(TargetId.SYSTEM))
                 .toList();

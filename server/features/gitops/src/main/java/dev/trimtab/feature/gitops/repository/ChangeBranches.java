@@ -50,7 +50,7 @@ final class ChangeBranches {
         services.targets()
                 .all()
                 .forEach(view -> present.putIfAbsent(view.snapshot().target(), view.snapshot()));
-        Preview preview = services.transactions().preview(command);
+        Preview preview = services.transactions().previews().preview(command);
         if (!preview.refused().isEmpty() || !preview.broken().isEmpty()) {
             throw new BackendRefusedException("the configuration has changed meanwhile");
         }

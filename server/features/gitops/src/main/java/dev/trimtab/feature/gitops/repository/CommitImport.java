@@ -3,9 +3,10 @@ package dev.trimtab.feature.gitops.repository;
 import com.google.common.collect.Sets;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.BlockedException;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -138,7 +139,7 @@ final class CommitImport {
                             Map.of(),
                             isDryRun,
                             isDryRun ? List.of() : records(plan, after),
-                            marksReverts && reverts(plan) ? Command.Undo.CLAIMED : Command.Undo.NONE));
+                            marksReverts && reverts(plan) ? Source.GIT_REVERT : Source.GIT));
             if (result.isPresent()) {
                 if (!isDryRun) {
                     restored(plan);

@@ -6,6 +6,7 @@ import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
@@ -198,7 +199,7 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                             plan.revisions(),
                             false,
                             records,
-                            allocatesAgain ? Command.Undo.RECOVERY_WITH_ALLOCATION : Command.Undo.RECOVERY));
+                            allocatesAgain ? Source.RECOVERY_WITH_ALLOCATION : Source.RECOVERY));
         } catch (MistakesException e) {
             throw Planner.refusal(plan, e);
         }

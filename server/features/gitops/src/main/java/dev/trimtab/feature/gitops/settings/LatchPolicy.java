@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.access.ownership.Place;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.model.TargetId;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record LatchPolicy(
         String name,
         Set<String> targets,
-        Place place,
+        RulePattern place,
         @Nullable Observed observed,
         Rounding rounding,
         int hysteresisPercent,
@@ -31,7 +31,7 @@ public record LatchPolicy(
         @Nullable BigDecimal maxJump,
         boolean proposes) {
     /** Where values are observed; a null target is that of the leaf. */
-    public record Observed(@Nullable TargetId target, Place place, boolean restoresWhenLost) {}
+    public record Observed(@Nullable TargetId target, RulePattern place, boolean restoresWhenLost) {}
 
     static LatchPolicy of(JsonNode json) {
         Rounding.Steps steps = json.has("multiple")

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.access.ownership.Place;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
@@ -92,7 +92,7 @@ public record Repositories(List<RepositorySettings> all) {
             } catch (IllegalArgumentException e) {
                 violations.add(new Violation(entry, "repository", null, String.valueOf(e.getMessage()), null));
             }
-            BiConsumer<Set<String>, Place> check = (named, place) -> {
+            BiConsumer<Set<String>, RulePattern> check = (named, place) -> {
                 List<LoadedModel> known = (named.isEmpty() ? repository.targets() : named)
                         .stream()
                                 .flatMap(target -> models.apply(new TargetId(target)).stream())

@@ -2,8 +2,8 @@ package dev.trimtab.feature.gitops.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.ownership.Owner;
-import dev.trimtab.access.ownership.Place;
 import dev.trimtab.adapter.git.GitSettings;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public record RepositorySettings(
     public record Follow(String role, List<String> signingKeys, boolean proposes, Set<String> referredTargets) {}
 
     /** An entry of {@code authority}; it is for all targets of the repository if it names none. */
-    public record Rule(String name, Set<String> targets, Place place, Owner owner, boolean acceptsCommits) {}
+    public record Rule(String name, Set<String> targets, RulePattern place, Owner owner, boolean acceptsCommits) {}
 
     static RepositorySettings of(JsonNode json) {
         JsonNode follow = json.path("follow");
@@ -81,8 +81,8 @@ public record RepositorySettings(
         return array.valueStream().map(JsonNode::asText).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    static Place place(JsonNode text) {
-        return new Place(Path.parse(text.asText()));
+    static RulePattern place(JsonNode text) {
+        return new RulePattern(Path.parse(text.asText()));
     }
 
     /** @throws IllegalArgumentException for what cannot work */

@@ -2,7 +2,7 @@ package dev.trimtab.feature.gitops.latch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.access.ownership.Place;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.feature.gitops.settings.LatchPolicy;
 import dev.trimtab.feature.gitops.settings.Rounding;
 import dev.trimtab.model.Path;
@@ -41,7 +41,7 @@ final class LatchTest {
         return new LatchPolicy(
                 "p",
                 Set.of(),
-                new Place(Path.ROOT),
+                new RulePattern(Path.ROOT),
                 null,
                 rounding,
                 hysteresis,

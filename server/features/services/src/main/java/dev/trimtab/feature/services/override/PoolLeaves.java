@@ -1,7 +1,7 @@
 package dev.trimtab.feature.services.override;
 
 import dev.trimtab.access.ownership.OwnerSource;
-import dev.trimtab.access.ownership.Place;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.feature.services.catalog.CatalogReader;
@@ -11,9 +11,9 @@ import java.util.List;
 /** Names the leaves of instances that templates allocate, so that files without them do not delete them. Thread-safe. */
 public record PoolLeaves(CatalogReader catalogs, Targets targets, Models models) implements OwnerSource {
     @Override
-    public List<Place> allocated(TargetId target) {
+    public List<RulePattern> allocated(TargetId target) {
         return catalogs.allocatedLeaves(catalogs.in(targets), target, models::find)
-                .map(leaf -> new Place(leaf.path()))
+                .map(leaf -> new RulePattern(leaf.path()))
                 .toList();
     }
 }

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 public final class Restorer implements AlarmSource {
     private static final AlarmType NOT_RESTORED = new AlarmType(
             "service-not-restored", "Take back what was changed during the override, or change the instance.");
-    private static final Principal SERVICES = Principal.ofServer("services", Source.SERVICE);
+    private static final Principal SERVICES = Principal.ofServer("services", Source.RENDERER);
     private static final Operation.Condition ALWAYS = new Operation.Condition(0, (_, _, _) -> Optional.empty());
     private static final Resource DEFINITIONS = Resource.of(TargetId.SYSTEM, Path.parse("/system/services"));
     private static final Duration INTERVAL = Duration.ofSeconds(1);

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.services.render;
 
 import com.google.common.collect.Streams;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
@@ -73,17 +73,17 @@ record HandChange(
 
     /** Git's files and the server's own undos speak only of people's values. What they delete stays while a service claims it. */
     boolean withdraws() {
-        return command.source() == Source.GIT || command.undo() == Command.Undo.AUTOMATIC;
+        return command.is(Trait.FROM_FILES) || command.is(Trait.AUTOMATIC);
     }
 
     /** What a file in Git has is a person's claim. A client that writes back what it has read claims nothing. */
     boolean claims(Slot slot) {
-        return command.source() == Source.GIT && written.test(slot.at().id());
+        return command.is(Trait.FROM_FILES) && written.test(slot.at().id());
     }
 
     /** An undo writes only what people had. */
     boolean bringsBack(Slot slot) {
-        return command.isUndo()
+        return command.is(Trait.UNDO)
                 && slot.valueIn(after) != null
                 && !Objects.equals(slot.valueIn(after), slot.valueIn(before));
     }
@@ -108,7 +108,7 @@ record HandChange(
 
     /** Whether it ends the override of the nodes that it names. */
     boolean restores() {
-        return command.source() == Source.SERVICE;
+        return command.is(Trait.RESTORES_CLAIMS);
     }
 
     /** Where it may concern claims. */
@@ -116,7 +116,7 @@ record HandChange(
         if (isMigration) {
             return Stream.of(Path.ROOT);
         }
-        boolean byName = restores() || command.source() == Source.GIT;
+        boolean byName = restores() || command.is(Trait.FROM_FILES);
         return Streams.concat(
                 edits.stream().map(Edit::path),
                 byName ? namedPaths.stream() : Stream.empty(),

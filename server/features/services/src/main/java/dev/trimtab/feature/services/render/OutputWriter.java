@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.engine.schema.Instance;
@@ -103,7 +103,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
                 && draft.read(slot.at().id()).orElse(null) instanceof DataContainerNode rest
                 && holdsValues(schema, rest, true)) {
             if (!resolution.wasAdopted(slot.key())
-                    || hand.command().source() == Source.GIT
+                    || hand.command().is(Trait.FROM_FILES)
                     || holdsValues(schema, rest, false)) {
                 inUse.add(slot.at().path());
                 return;

@@ -3,12 +3,13 @@ package dev.trimtab.feature.services.render;
 import com.google.common.base.Ascii;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -84,8 +85,8 @@ record Refusals(Command command, Authorizer authorizer) {
     /** Otherwise an enterprise could take over what the operator has on a shared target, or leave values there for good. */
     void requireMayTransfer(TargetId target, Claim claim) {
         Path path = claim.node().path();
-        if (command.undo() != Command.Undo.AUTOMATIC
-                && Check.RIGHTS.appliesTo(command.source())
+        if (!command.is(Trait.AUTOMATIC)
+                && command.mustPass(Check.RIGHTS)
                 && !authorizer.decide(command.principal(), Action.WRITE, target).allows(path)) {
             throw new Failure.Denied(command.principal().subject() + " cannot adopt or detach the values of "
                             + (mayRead(claim.by().instance()) ? name(claim.by().instance()) : "this instance")

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.services.render;
 
-import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.log.ConfigStore;
@@ -111,7 +111,7 @@ record Removals(ConfigStore store, Workspace workspace, CatalogChange change) {
 
     /** The members of ordered lists that were deleted during an override. */
     private Stream<Instance> restoredMembers(TargetId target) {
-        return workspace.command().source() != Source.SERVICE
+        return !workspace.command().is(Trait.RESTORES_CLAIMS)
                 ? Stream.empty()
                 : workspace.claimsBefore(target).overridden().stream()
                         .flatMap(node -> Slot.of(workspace.draft(target).model(), node).stream())

@@ -5,12 +5,12 @@ import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.history.Transaction;
@@ -96,7 +96,7 @@ final class Rendering {
     }
 
     private void requireMayAllocate(List<Operation> allocations) {
-        if (workspace.command().undo() == Command.Undo.RECOVERY && !allocations.isEmpty()) {
+        if (workspace.command().is(Trait.NO_ALLOCATION) && !allocations.isEmpty()) {
             Operation first = allocations.getFirst();
             throw new Failure.FailedPrecondition(
                             "the files lack the allocated value of " + refusals.place(first.target(), first.path())
@@ -142,7 +142,7 @@ final class Rendering {
                                                         target,
                                                         workspace.draft(target).edits()),
                                                 checksNew
-                                                        && !workspace.command().isUndo())));
+                                                        && !workspace.command().is(Trait.UNDO))));
             }
         }
         return found.values().stream().flatMap(List::stream).toList();

@@ -2,11 +2,11 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.feature.services.render.OwnershipTable.Owner;
@@ -159,7 +159,7 @@ final class Resolution {
             ServiceInstance adopter = before.adopter(key).orElseThrow().by().instance();
             return after.adopter(key).isEmpty()
                     && after.on(key).noneMatch(claim -> claim.by().instance().equals(adopter))
-                    && !(hand.command().isUndoForAdapters()
+                    && !(hand.command().is(Trait.UNDO_AT_BACKENDS)
                             && hand.undone().wasPreset(key).orElse(true));
         }
 
@@ -170,7 +170,7 @@ final class Resolution {
                         ? ValueState.SHARED
                         : isOverridden ? ValueState.OVERRIDDEN : ValueState.SERVICE;
                 boolean isAutomatic =
-                        state == ValueState.OVERRIDDEN && hand.command().undo() == Command.Undo.AUTOMATIC;
+                        state == ValueState.OVERRIDDEN && hand.command().is(Trait.AUTOMATIC);
                 carryOut(state, isAutomatic ? ValueEvent.AUTOMATIC_RELEASE : ValueEvent.RELEASE, last);
             }
         }
@@ -200,7 +200,7 @@ final class Resolution {
             if (isOverridden && hand.restores()) {
                 return ValueEvent.RESTORE;
             }
-            return hand.command().isRecovery() && (state() == ValueState.SHARED || isBlocked())
+            return hand.command().is(Trait.RESTORES_SERVER) && (state() == ValueState.SHARED || isBlocked())
                     ? ValueEvent.RECOVER
                     : ValueEvent.CHANGE;
         }

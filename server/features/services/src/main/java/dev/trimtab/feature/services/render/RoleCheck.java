@@ -3,6 +3,7 @@ package dev.trimtab.feature.services.render;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Command;
@@ -17,7 +18,7 @@ record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
 
     /** A recovery from Git brings the roles in the same transaction, so the policy does not know them yet. */
     static boolean appliesTo(Command command) {
-        return command.undo() != Command.Undo.AUTOMATIC && !command.isRecovery();
+        return !command.is(Trait.AUTOMATIC) && !command.is(Trait.RESTORES_SERVER);
     }
 
     void requireMayWrite(Definition definition, TargetId target, Claim claim) {

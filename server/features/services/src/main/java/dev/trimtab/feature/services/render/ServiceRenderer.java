@@ -9,6 +9,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
@@ -16,7 +17,6 @@ import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.claim.Claim;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.target.Models;
@@ -131,7 +131,7 @@ public final class ServiceRenderer implements Renderer {
 
     /** A definition names a role, so whoever writes it has that role. */
     private void requireAdministrator(Command command) {
-        if (Check.RIGHTS.appliesTo(command.source())
+        if (command.mustPass(Check.RIGHTS)
                 && !authorizer
                         .decide(command.principal(), Action.ADMIN, TargetId.SYSTEM)
                         .isEverything()) {

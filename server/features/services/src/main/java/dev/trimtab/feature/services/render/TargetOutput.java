@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
@@ -13,7 +14,6 @@ import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.claim.WithoutServices;
-import dev.trimtab.core.command.Check;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.failure.Failure;
@@ -146,7 +146,7 @@ final class TargetOutput {
         Claims after = resolution.claims();
         if (added.size() > removed.size()
                 && after.all().size() > CLAIMS_MAX
-                && Check.MEMORY.appliesTo(workspace.command().source())) {
+                && workspace.command().mustPass(Check.MEMORY)) {
             throw new Failure.FailedPrecondition("services would have more than " + CLAIMS_MAX
                             + " claims on one target; give the server a larger heap")
                     .asException();

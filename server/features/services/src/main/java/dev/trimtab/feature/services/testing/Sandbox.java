@@ -79,7 +79,7 @@ final class Sandbox implements AutoCloseable {
     }
 
     void undo(long transaction) {
-        transactions.rollBack(AUTHOR, transaction, "", false);
+        transactions.rollbacks().rollBack(AUTHOR, transaction, "", false);
     }
 
     ConfigNode config(TargetId target) {

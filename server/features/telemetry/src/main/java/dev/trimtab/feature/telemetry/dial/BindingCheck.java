@@ -4,9 +4,9 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
-import dev.trimtab.core.command.Check;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.SystemSection;
-import dev.trimtab.core.read.LeafPattern;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -46,7 +46,7 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
         return Stream.concat(rules("dial", dials), rules("scrape", scrapes)).toList();
     }
 
-    private static void add(LabelledLeaf leaf, @Nullable LeafPattern setting, Map<String, Set<Path>> byModel) {
+    private static void add(LabelledLeaf leaf, @Nullable RulePattern setting, Map<String, Set<Path>> byModel) {
         Stream.of(Stream.of(leaf.leaves()), leaf.labels().values().stream(), Stream.ofNullable(setting))
                 .flatMap(some -> some)
                 .forEach(pattern -> byModel.computeIfAbsent(leaf.model(), _ -> new HashSet<>())
@@ -83,7 +83,7 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
     }
 
     private Optional<String> problem(
-            LabelledLeaf bound, Predicate<SchemaNode> fits, String wanted, @Nullable LeafPattern setting) {
+            LabelledLeaf bound, Predicate<SchemaNode> fits, String wanted, @Nullable RulePattern setting) {
         List<LoadedModel> versions = models.all().stream()
                 .map(ServedModel::model)
                 .filter(model -> !model.id().equals(SystemModel.ID)

@@ -2,7 +2,8 @@ package dev.trimtab.feature.telemetry.dial;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -19,14 +20,14 @@ import org.opendaylight.yangtools.yang.model.api.type.DecimalTypeDefinition;
  *
  * @param setting that it is drawn against; null for none
  */
-record Dial(LabelledLeaf leaf, String query, @Nullable LeafPattern setting) {
+record Dial(LabelledLeaf leaf, String query, @Nullable RulePattern setting) {
     private static final String LABELS = "$labels";
 
     static Dial parse(JsonNode json) {
         return new Dial(
                 LabelledLeaf.parse(json),
                 json.path("query").asText(),
-                json.has("setting") ? LeafPattern.parse(json.path("setting").asText()) : null);
+                json.has("setting") ? RulePattern.parse(json.path("setting").asText()) : null);
     }
 
     String name() {
@@ -75,6 +76,6 @@ record Dial(LabelledLeaf leaf, String query, @Nullable LeafPattern setting) {
         return !leaf.config()
                 && !leaf.isKey()
                 && !leaf.isSecret()
-                && (LeafPattern.isNumber(leaf) || leaf.type().resolved().definition() instanceof BooleanTypeDefinition);
+                && (LeafValues.isNumber(leaf) || leaf.type().resolved().definition() instanceof BooleanTypeDefinition);
     }
 }

@@ -4,11 +4,12 @@ import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.Models;
@@ -69,7 +70,7 @@ public final class Dials implements AutoCloseable {
             String error,
             @Nullable String value,
             Instant time,
-            LeafPattern.@Nullable Found setting) {}
+            LeafValues.@Nullable Found setting) {}
 
     public record Point(Instant time, double value) {}
 
@@ -113,7 +114,7 @@ public final class Dials implements AutoCloseable {
         return !dial.leaf().leaves().overlaps(place)
                 ? Stream.empty()
                 : dial.leaf().instances(new VisibleTarget(target.view(), Visibility.ALL), place).stream()
-                        .filter(one -> new LeafPattern(place).overlaps(one.path())
+                        .filter(one -> new RulePattern(place).overlaps(one.path())
                                 && target.visibility().visible(one.path()));
     }
 
@@ -152,7 +153,7 @@ public final class Dials implements AutoCloseable {
                         .orElse(null),
                 reading.time(),
                 Optional.ofNullable(dial.setting())
-                        .flatMap(setting -> setting.beside(instance.path()).values(target).stream()
+                        .flatMap(setting -> LeafValues.of(setting.beside(instance.path()), target).stream()
                                 .findFirst())
                         .orElse(null));
     }

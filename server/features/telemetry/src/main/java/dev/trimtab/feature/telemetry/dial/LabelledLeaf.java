@@ -3,7 +3,8 @@ package dev.trimtab.feature.telemetry.dial;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.core.read.LeafPattern;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -24,20 +25,20 @@ import java.util.stream.Stream;
  * @param labels where the value of each comes from, beside {@code targetLabel}
  */
 record LabelledLeaf(
-        String name, String model, LeafPattern leaves, String targetLabel, SortedMap<String, LeafPattern> labels) {
+        String name, String model, RulePattern leaves, String targetLabel, SortedMap<String, RulePattern> labels) {
     /** One instance of the leaf, whether it has a value or not. */
     record Labelled(Path path, Map<String, String> labels) {}
 
     static LabelledLeaf parse(JsonNode json) {
-        SortedMap<String, LeafPattern> labels = new TreeMap<>();
+        SortedMap<String, RulePattern> labels = new TreeMap<>();
         json.path("label")
                 .forEach(label -> labels.put(
                         label.path("name").asText(),
-                        LeafPattern.parse(label.path("from").asText())));
+                        RulePattern.parse(label.path("from").asText())));
         return new LabelledLeaf(
                 json.path("name").asText(),
                 json.path("model").asText(),
-                LeafPattern.parse(json.path("path").asText()),
+                RulePattern.parse(json.path("path").asText()),
                 json.path("target-label").asText(),
                 labels);
     }
@@ -84,8 +85,8 @@ record LabelledLeaf(
     Optional<Map<String, String>> labelsOf(VisibleTarget target, Path instance) {
         Map<String, String> values = new TreeMap<>();
         values.put(targetLabel, target.view().snapshot().target().value());
-        for (Map.Entry<String, LeafPattern> label : labels.entrySet()) {
-            List<LeafPattern.Found> found = label.getValue().beside(instance).values(target);
+        for (Map.Entry<String, RulePattern> label : labels.entrySet()) {
+            List<LeafValues.Found> found = LeafValues.of(label.getValue().beside(instance), target);
             if (found.size() != 1) {
                 return Optional.empty();
             }

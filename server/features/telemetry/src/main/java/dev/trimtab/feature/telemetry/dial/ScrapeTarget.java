@@ -1,6 +1,7 @@
 package dev.trimtab.feature.telemetry.dial;
 
 import com.google.common.net.InetAddresses;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -20,7 +21,7 @@ public record ScrapeTarget(String address, Map<String, String> labels) {
     static Stream<ScrapeTarget> of(Bindings.Scrape scrape, VisibleTarget target) {
         LabelledLeaf leaf = scrape.leaf();
         return leaf.in(target.model()).stream()
-                .flatMap(_ -> leaf.leaves().values(target).stream())
+                .flatMap(_ -> LeafValues.of(leaf.leaves(), target).stream())
                 .flatMap(found -> url(found.text()).stream()
                         .flatMap(url ->
                                 leaf.labelsOf(target, found.path()).map(labels -> of(scrape, url, labels)).stream()));

@@ -1,0 +1,116 @@
+package dev.trimtab.core.candidate;
+
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.memory.WorkingMemory;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.tree.TreeFootprint;
+import dev.trimtab.engine.tree.TreeSize;
+import dev.trimtab.engine.validation.ConstraintIndexes;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
+import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
+
+/** Makes the parts of one candidate from validated trees, and charges their memory. */
+final class PartBuilder {
+    private final Command command;
+    private final CatalogChanges targets;
+    private final Authorizer authorizer;
+    private final WorkingMemory memory;
+    private long removedBytes;
+
+    PartBuilder(Command command, CatalogChanges targets, Authorizer authorizer, WorkingMemory memory) {
+        this.command = command;
+        this.targets = targets;
+        this.authorizer = authorizer;
+        this.memory = memory;
+    }
+
+    Candidate.Part of(TargetDraft draft) {
+        ValidatedChange change = draft.validated();
+        return part(
+                draft.ground(),
+                change.modification(),
+                change.tip(),
+                change.verdict().indexes(),
+                draft::edits);
+    }
+
+    /** The part of a removed target. An empty tree is not validated. */
+    Candidate.Part emptied(WorkingTree tree) {
+        WorkingTree.BaseSnapshot ground = tree.ground();
+        var draft = new TreeDraft(ground.modify());
+        TreeEdits.delete(draft, Instance.root(tree.served().model()));
+        DataTreeModification modification = draft.finish();
+        try {
+            DataTreeCandidateTip tip = ground.prepare(modification);
+            return part(
+                    ground,
+                    modification,
+                    tip,
+                    ConstraintIndexes.UNKNOWN,
+                    () -> TreeEdits.edits(tree.served().model(), tip));
+        } catch (DataValidationFailedException e) {
+            throw new IllegalStateException("target " + tree.target() + " cannot be emptied", e);
+        }
+    }
+
+    private Candidate.Part part(
+            WorkingTree.BaseSnapshot ground,
+            DataTreeModification modification,
+            DataTreeCandidateTip tip,
+            ConstraintIndexes indexes,
+            Supplier<List<Edit>> edits) {
+        WorkingTree tree = ground.tree();
+        long growth = TreeSize.growth(tip);
+        reserveForRemoved(Math.max(0, -growth));
+        return new Candidate.Part(
+                ground,
+                modification,
+                tip,
+                indexes,
+                edits.get(),
+                targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
+                command.dryRun() ? 0 : TreeFootprint.octets(tip),
+                growth,
+                Optional.empty());
+    }
+
+    /** A short request can delete much, and the transaction holds all of that as text. */
+    private void reserveForRemoved(long bytes) {
+        removedBytes += bytes;
+        if (bytes > 0) {
+            memory.need(WorkingMemory.COPIES * removedBytes);
+        }
+    }
+
+    /** Whoever reviews a migration must see what else the command changes. They must not learn whether a value that they cannot read has changed. */
+    private Migrated migrated(CatalogChanges.Migrating begun, WorkingTree tree, DataTreeCandidateTip tip) {
+        LoadedModel model = tree.served().model();
+
+        List<Operation> own = command.operations().stream()
+                .filter(one -> one.target().equals(tree.target()))
+                .toList();
+        if (own.isEmpty()) {
+            return begun.migrated();
+        }
+        NormalizedNode after =
+                Objects.requireNonNullElse(tip.getRootNode().dataAfter(), CatalogChanges.emptyRoot(tree.served()));
+        return begun.root().isEmpty()
+                        || !Guesses.of(authorizer, command, tree.target(), model)
+                                .isEmpty()
+                ? begun.migrated().with(List.of(), true)
+                : begun.migrated().with(TreeEdits.edits(model, begun.root(), after), false);
+    }
+}

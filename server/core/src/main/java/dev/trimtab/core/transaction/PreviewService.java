@@ -1,0 +1,86 @@
+package dev.trimtab.core.transaction;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.candidate.Answers;
+import dev.trimtab.core.candidate.Mistakes;
+import dev.trimtab.core.candidate.Previews;
+import dev.trimtab.core.candidate.UnansweredException;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Shows what commands would lead to, without the committer. Thread-safe. */
+public final class PreviewService {
+    private final Previews previews;
+    private final RightsCheck rights;
+    private final VisibleResults visible;
+    private final DestructiveEffects effects;
+    private final int attemptsMax;
+
+    PreviewService(
+            Previews previews,
+            RightsCheck rights,
+            VisibleResults visible,
+            DestructiveEffects effects,
+            int attemptsMax) {
+        this.previews = previews;
+        this.rights = rights;
+        this.visible = visible;
+        this.effects = effects;
+        this.attemptsMax = attemptsMax;
+    }
+
+    /**
+     * What a command would lead to, also if it is not valid or cannot be made as a whole. Works on the caller's thread, and nobody else
+     * waits for it. Its records and the revisions that it expects are not looked at.
+     *
+     * @throws FailureException with {@code Malformed} if the command is too large
+     */
+    public Preview preview(Command command) {
+        rights.checkBounds(command);
+        return preview(command, mistakes -> rights.authorize(command, Action.WRITE, mistakes));
+    }
+
+    private Preview preview(Command command, Function<Mistakes, List<Operation>> allowedOperations) {
+        Answers answers = Answers.none();
+        for (int i = 0; i <= attemptsMax; i++) {
+            Mistakes mistakes = Mistakes.tolerated(command);
+            var allowed = new Command(command.principal(), allowedOperations.apply(mistakes), "", "", Map.of(), true);
+            try {
+                return visible.preview(command, allowed, previews.of(allowed, mistakes, answers));
+            } catch (UnansweredException e) {
+                answers = answers.with(e.questions());
+            }
+        }
+        throw new Failure.Unavailable("the preview", Duration.ofSeconds(1)).asException();
+    }
+
+    /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
+    public List<DestructiveEffect> effects(Principal principal, Preview preview) {
+        return effects.seenBy(principal, effects.of(preview), preview.changes());
+    }
+
+    /** The same for somebody else's difference, which the principal has to judge and may not be allowed to make. */
+    public List<DestructiveEffect> effects(Principal principal, Map<TargetId, TargetChange> changes) {
+        if (!effects.arePossible(changes.keySet())) {
+            return List.of();
+        }
+        var command = new Command(principal, DestructiveEffects.operations(changes));
+        return effects(principal, preview(command, _ -> command.operations()));
+    }
+
+    /** Whether a preview would still come to the same, as far as the configurations decide it. */
+    public boolean isCurrent(Preview preview) {
+        return previews.isCurrent(preview);
+    }
+}

@@ -1,0 +1,166 @@
+package dev.trimtab.core.transaction;
+
+import com.google.common.collect.Maps;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.PolicyDecision.Access;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.RollbackCommand;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.Erasure;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.log.history.EarlierTargets;
+import dev.trimtab.core.log.history.History;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Undoes transactions. Thread-safe. */
+public final class RollbackService {
+    private final TransactionService transactions;
+    private final ConfigStore store;
+    private final EarlierTargets earlierTargets;
+    private final RightsCheck rights;
+    private final CommandAudit audit;
+    private final int attemptsMax;
+
+    RollbackService(
+            TransactionService transactions,
+            ConfigStore store,
+            EarlierTargets earlierTargets,
+            RightsCheck rights,
+            CommandAudit audit,
+            int attemptsMax) {
+        this.transactions = transactions;
+        this.store = store;
+        this.earlierTargets = earlierTargets;
+        this.rights = rights;
+        this.audit = audit;
+        this.attemptsMax = attemptsMax;
+    }
+
+    /**
+     * Undoes a transaction with another one, which is authorised and validated like any: what it changed is as it was before.
+     *
+     * @param comment why; at most 1,000 characters; where empty, the history says what was undone
+     * @param dryRun whether to stop before the commit
+     * @throws FailureException with {@code NotFound} for an index that the history does not have, and for one that
+     *     {@code principal} may not see, {@code Denied} without the right to roll back, {@code FailedPrecondition} where what it
+     *     changed has changed since
+     */
+    public CommitResult rollBack(Principal principal, long index, String comment, boolean dryRun) {
+        return rollBack(new RollbackCommand(principal, index, comment, "", dryRun), () -> false);
+    }
+
+    /** The same, given up as {@link TransactionService#commit(Command, BooleanSupplier)} is. */
+    public CommitResult rollBack(RollbackCommand request, BooleanSupplier abandoned) {
+        return rollBack(request, null, abandoned);
+    }
+
+    /** The same as a confirmed commit, unless {@code confirmation} is null. */
+    public CommitResult rollBack(
+            RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
+        for (int i = 0; i < attemptsMax; i++) {
+            try {
+                return tryToRollBack(request, confirmation, abandoned);
+            } catch (FailureException e) {
+                if (!(e.failure() instanceof Failure.Conflict)) {
+                    throw e;
+                }
+                // Somebody changed a target just now. Whether that is in the way is looked at again.
+            }
+        }
+        return tryToRollBack(request, confirmation, abandoned);
+    }
+
+    private CommitResult tryToRollBack(
+            RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
+        var key = IdempotencyKey.of(request);
+        Optional<CommitResult> earlier =
+                key.isNone() ? Optional.empty() : transactions.earlier(request.principal(), key.text());
+        if (earlier.isEmpty()) {
+            CommitResult result = transactions.commit(
+                    undoing(request).awaiting(confirmation), key, AuditEvent.Action.ROLLBACK, abandoned);
+            Rollback.noteUndone(request.index(), result, store);
+            if (!request.dryRun()) {
+                transactions.confirmedCommits().undone(request.index());
+            }
+            return result;
+        }
+        long index = earlier.get().index();
+        if (!History.find(index, store).idempotencyKey().standsForSameAs(key)) {
+            throw new Failure.KeyReused(key.text(), index).asException();
+        }
+        return earlier.get();
+    }
+
+    /**
+     * The command that undoes a transaction now, for whoever commits something else with it. It is a {@code Conflict} if one of the targets
+     * changes before it is committed; then ask again.
+     *
+     * @throws FailureException as {@link #rollBack(Principal, long, String, boolean)}
+     */
+    public Command undoing(RollbackCommand request) {
+        Principal principal = request.principal();
+        long index = request.index();
+        Erasure.Latest erasure = Erasure.Latest.of(store);
+        Transaction transaction = History.find(index, store);
+        Predicate<TargetId> isGone = target ->
+                !EarlierTargets.areShownTo(principal, rights.authorizer()) && earlierTargets.addedBy(target) > index;
+        if (transaction.targets().keySet().stream()
+                .noneMatch(target -> rights.maySee(principal, target) && !isGone.test(target))) {
+            throw History.notFound(index).asException();
+        }
+        Rollback rollback = Rollback.of(transaction, rights.targets());
+        rollback.requireOwnChanges();
+        rollback.protectRemovedTargets();
+        rollback.guardAgainstErasure(store, erasure);
+        Command command = rollback.command(request);
+        if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyOfServices()).keySet().stream()
+                        .anyMatch(isGone)
+                || !rights.mayDoAll(command, Action.ROLLBACK)
+                || !rights.mayDoAll(command, Action.WRITE)) {
+            // Without the places: the history does not show all of them to everybody.
+            var denied = new Failure.Denied(
+                    principal.subject() + " may not undo transaction " + index + ", or not all of what it changed");
+            audit.failed(command, AuditEvent.Action.ROLLBACK, denied, rights.isHidden(command));
+            throw denied.asException();
+        }
+        rollback.requireNoConflict(place -> rights.authorizer()
+                        .decide(principal, Action.READ, place.target())
+                        .access(place.path())
+                != Access.NONE);
+        return command;
+    }
+
+    /** Undoes a transaction on all targets because the backend of one has refused it, and gives what to tell whoever made it. */
+    public Failure.Refused undo(Principal principal, TargetResult refusal) {
+        // Without the target: the readers of every other target of the transaction see the comment, too.
+        String reason = "a backend refused transaction " + refusal.index();
+        try {
+            CommitResult undone = transactions
+                    .confirmedCommits()
+                    .undoRefused(principal, refusal.index())
+                    .orElseGet(() -> rollBack(
+                            RollbackCommand.automatic(Source.REFUSAL_UNDO, principal, refusal.index(), reason),
+                            () -> false));
+            return new Failure.Refused(refusal.target(), refusal.index(), refusal.message(), undone.index());
+        } catch (FailureException e) {
+            String why = refusal.message() + "; it could not be undone: "
+                    + new VisibleFailures(rights.authorizer())
+                            .of(principal, e.failure())
+                            .message();
+            return new Failure.Refused(refusal.target(), refusal.index(), why, 0);
+        }
+    }
+}
