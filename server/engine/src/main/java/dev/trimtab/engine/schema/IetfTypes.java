@@ -21,10 +21,10 @@ final class IetfTypes {
 
     static ModelDescription addTo(ModelDescription model) {
         List<YangSource> sources = new ArrayList<>(model.sources());
-        var resources = new YangResources(IetfTypes.class.getClassLoader());
+
         for (Bundled module : BUNDLED) {
             if (lacks(model, module.name())) {
-                sources.addAll(resources
+                sources.addAll(new YangResources(IetfTypes.class.getClassLoader())
                         .imported(module.folder(), module.name() + module.revision())
                         .sources());
             }
