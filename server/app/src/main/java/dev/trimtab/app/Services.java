@@ -15,11 +15,7 @@ import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.feed.ModelReport;
-import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.core.runtime.controller.Controller;
@@ -30,9 +26,6 @@ import dev.trimtab.plugins.PluginFolder;
 import dev.trimtab.southbound.Southbound;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.adapter.Adapters;
-import dev.trimtab.southbound.backend.Connector;
-import dev.trimtab.southbound.gnmi.GnmiConnector;
-import dev.trimtab.southbound.netconf.NetconfConnector;
 import dev.trimtab.store.backup.Backups;
 import dev.trimtab.store.backup.ScheduledBackups;
 import dev.trimtab.store.raft.RaftConfigStore;
@@ -47,8 +40,6 @@ import java.util.function.Supplier;
 
 /** What only the leader runs, on top of its {@link Standby}: the services that answer requests, and the controllers that act. */
 final class Services implements AutoCloseable {
-    /** Who makes what devices have the configuration, where a target's settings say so. */
-    private static final Principal BACKENDS = Principal.ofServer("backends", Source.SERVER);
 
     private final CloseStack parts = new CloseStack();
     private final Clock clock = Clock.systemUTC();
@@ -100,7 +91,7 @@ final class Services implements AutoCloseable {
                     infrastructure(southbound, node),
                     FeatureList.of(config.data(), config.credentials(), southbound.unrestored(), host::access)));
             this.platform = features.platform();
-            startControllers(southbound, node.say());
+            startControllers(southbound, node);
         } catch (IOException | RuntimeException e) {
             parts.close();
             throw e;
@@ -126,18 +117,8 @@ final class Services implements AutoCloseable {
     }
 
     private Southbound southbound(AdapterHost host, Host node) {
-        var gnmi = new GnmiConnector(
-                credentials(),
-                config.limits().messageBytesMax(),
-                host,
-                target -> targets.find(target).map(TargetView::model));
-        var netconf = parts.keep(new NetconfConnector(
-                credentials(),
-                config.limits().messageBytesMax(),
-                standby.store(),
-                target -> targets.find(target).map(TargetView::model)));
-        Connector connector = (target, settings, onSession) ->
-                (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession);
+        var connector = parts.keep(
+                Protocols.of(credentials(), config.limits().messageBytesMax(), host, standby.store(), targets));
         var southbound = new Southbound(
                 standby.store(),
                 targets,
@@ -146,8 +127,7 @@ final class Services implements AutoCloseable {
                 node.name(),
                 config.limits().reportedLeavesMax());
         standby.handOver(southbound);
-        southbound.serve(standby.transactions());
-        southbound.observe(node.instruments().applyObserver());
+
         return southbound;
     }
 
@@ -193,7 +173,8 @@ final class Services implements AutoCloseable {
     }
 
     /** Models come first, and values in their canonical form: backends and workflows must see both. */
-    private void startControllers(Southbound southbound, Consumer<String> say) throws IOException {
+    private void startControllers(Southbound southbound, Host node) throws IOException {
+        Consumer<String> say = node.say();
         TransactionService transactions = platform.transactions();
         supervise(PluginFolder.open(
                 config.plugins(),
@@ -202,10 +183,12 @@ final class Services implements AutoCloseable {
         Canonicalization.ofLoading(transactions, targets, say).ifPresent(this::supervise);
         Canonicalization.run(transactions, targets, say);
         supervise(transactions.confirmedCommits().timer());
-        southbound.onAdoption((target, present, operations) -> transactions.commit(
-                new Command(BACKENDS, operations, "taken over from the backend", "", Map.of(target, present), false)));
-        southbound.leaveToEnvironment(platform.ownership()::isOfEnvironment);
-        parts.keep(southbound).start(standby.supervisor());
+        parts.keep(southbound)
+                .start(
+                        standby.supervisor(),
+                        transactions,
+                        node.instruments().applyObserver(),
+                        platform.ownership()::isOfEnvironment);
         parts.keep(platform.workflows())
                 .start(standby.supervisor(), config.data().resolve("workflows"));
         config.backups()

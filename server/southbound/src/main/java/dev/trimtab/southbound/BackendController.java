@@ -5,8 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
-import dev.trimtab.core.log.CommittedTransaction;
-import dev.trimtab.core.log.Jumps;
+import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;
@@ -25,6 +24,7 @@ import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
 import dev.trimtab.southbound.reconcile.EffectQuery;
 import dev.trimtab.southbound.reconcile.Holdings;
@@ -47,7 +47,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the reconciler and the drift check of one backend. After a failure both begin again, with a new term and connection. */
@@ -67,6 +66,7 @@ final class BackendController implements Controller {
 
     /** What the controllers of all backends share. */
     record Shared(
+            ConfigStore store,
             Targets targets,
             Connector connector,
             Mastership mastership,
@@ -74,9 +74,9 @@ final class BackendController implements Controller {
             Results results,
             Releases releases,
             RevisionMarks marks,
-            Jumps jumps,
+
             UnrestoredTargets unrestored,
-            LongFunction<Optional<CommittedTransaction>> log,
+
             InitialSync initialSync,
             Adoption adoption,
             BiPredicate<TargetId, Path> environment,
@@ -84,8 +84,7 @@ final class BackendController implements Controller {
             InstantSource clock,
             int reportedLeavesMax,
             ApplyObserver observer,
-            Function<TargetSnapshot, Claims> claims,
-            Function<BackendId, PriorValues> prior) {}
+            Function<TargetSnapshot, Claims> claims) {}
 
     BackendController(TargetSettings settings, String name, TargetState state, Shared shared) {
         this.id = new BackendId(settings.target(), name);
@@ -211,7 +210,7 @@ final class BackendController implements Controller {
             return;
         }
         backlog.signal();
-        var context = new Reconciler.Context(
+        var context = new BackendContext(
                 id,
                 settings,
                 connection,
@@ -223,15 +222,16 @@ final class BackendController implements Controller {
                 accounting,
                 shared.releases(),
                 shared.marks(),
-                shared.log(),
+                shared.store()::transaction,
                 shared.clock(),
                 shared.observer(),
                 shared.claims(),
-                shared.prior().apply(id));
+                new PriorValues(shared.store(), id));
         Backend backend = connect();
         var drift = new DriftWatch(context, backend, backlog, shared.adoption(), shared.environment());
         watch = drift;
-        previewer = new Previewer(id.name(), backend, held, shared.jumps().revisions(id.target()));
+        previewer =
+                new Previewer(id.name(), backend, held, shared.store().jumps().revisions(id.target()));
         Supervised driftCheck = shared.supervisor().start(drift);
         Runnable onApplied = () -> {
             supervision.succeeded();

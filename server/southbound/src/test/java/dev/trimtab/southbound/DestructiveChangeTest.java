@@ -15,6 +15,7 @@ import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.port.plugin.Plugins;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
@@ -62,8 +63,8 @@ class DestructiveChangeTest {
 
     @BeforeEach
     void addTheShop() {
-        southbound.serve(server.service());
-        southbound.start();
+
+        southbound.start(new Supervisor(), server.service());
         server.commit(
                 update(TargetId.SYSTEM, "/system/targets/target[name=shop]", """
                 {"model":"shop","version":"1.0.0","connection":{"address":"127.0.0.1","port":1,"tls":false,"exclusive":true}}\

@@ -3,7 +3,6 @@ package dev.trimtab.southbound;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.runtime.controller.Health;
@@ -18,13 +17,13 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.drift.DeviceConfiguration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +57,7 @@ class DriftWatchTest {
     private final TestServer server = new TestServer(MODELS);
     private final List<FakeBackend> backends = new CopyOnWriteArrayList<>();
     private final Supervisor supervisor = new Supervisor();
+    private volatile boolean environmentOwnsMtu;
     private final Southbound southbound =
             new Southbound(server.store(), server.targets(), this::connect, Clock.systemUTC(), "server-1");
 
@@ -73,9 +73,11 @@ class DriftWatchTest {
 
     @BeforeEach
     void start() {
-        southbound.onAdoption((target, present, operations) -> server.service()
-                .commit(new Command(TestServer.ADMIN, operations, "", "", Map.of(target, present), false)));
-        southbound.start(supervisor);
+        southbound.start(
+                supervisor,
+                server.service(),
+                ApplyObserver.NONE,
+                (_, leaf) -> environmentOwnsMtu && leaf.toString().endsWith("/mtu"));
     }
 
     @AfterEach
@@ -129,7 +131,7 @@ class DriftWatchTest {
         backends.getLast().configure("/ports/port[name=p1]/mtu", "9000");
         assertThat(compare()).hasSize(1);
 
-        southbound.leaveToEnvironment((_, leaf) -> leaf.toString().endsWith("/mtu"));
+        environmentOwnsMtu = true;
 
         assertThat(compare()).isEmpty();
     }

@@ -8,6 +8,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
@@ -262,7 +263,7 @@ class EvidenceTest {
     }
 
     private FakeBackend addEmpty(String settings) {
-        southbound.start();
+        southbound.start(new Supervisor(), server.service());
         server.commit(TestServer.update(
                 TargetId.SYSTEM,
                 "/system/targets/target[name=leaf]",

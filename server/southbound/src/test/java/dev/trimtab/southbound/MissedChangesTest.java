@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.feed.ChangeFeed;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
@@ -52,7 +53,7 @@ class MissedChangesTest {
 
     @Test
     void backendsGetWhatHasChangedOnTheConnectionThatTheyHave() {
-        southbound.start();
+        southbound.start(new Supervisor(), server.service());
         server.commit(
                 shops(i -> TestServer.update(TargetId.SYSTEM, "/system/targets/target[name=shop-" + i + "]", """
                 {"model":"shop","version":"1.0.0","connection":{"address":"127.0.0.1","port":1,"tls":false,"exclusive":true}}\

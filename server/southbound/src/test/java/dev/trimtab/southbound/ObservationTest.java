@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
@@ -60,7 +61,7 @@ class ObservationTest {
 
     @BeforeEach
     void addTheLamp() {
-        southbound.start();
+        southbound.start(new Supervisor(), server.service());
         server.commit(update(TargetId.SYSTEM, "/system/targets/target[name=lamp]", """
             {"model":"lamp","version":"1.0.0","connection":{"address":"127.0.0.1","port":1,"tls":false}}\
             """));

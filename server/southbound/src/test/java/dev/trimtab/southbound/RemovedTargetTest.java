@@ -14,6 +14,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.diff.PriorValues;
+import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
 import dev.trimtab.southbound.reconcile.LateSets;
 import dev.trimtab.southbound.reconcile.Mastership;
@@ -58,6 +59,9 @@ class RemovedTargetTest {
                             case "features" -> {
                                 return Backend.Features.NONE;
                             }
+                            case "hasSessionRollback" -> {
+                                return false;
+                            }
                             case "modules" -> {
                                 return List.of();
                             }
@@ -81,7 +85,7 @@ class RemovedTargetTest {
                     (_, _, _) -> backend,
                     new Mastership(server.store(), "server-1"),
                     _ -> {});
-            var context = new Reconciler.Context(
+            var context = new BackendContext(
                     BackendId.of(SHOP),
                     settings,
                     Objects.requireNonNull(settings.backends().get("default")),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
@@ -99,7 +100,7 @@ class SharedBackendTest {
 
     @BeforeEach
     void start() {
-        southbound.start();
+        southbound.start(new Supervisor(), server.service());
         addTheSwitch();
     }
 
@@ -372,7 +373,7 @@ class SharedBackendTest {
         southbound.close();
         server.restart(targets ->
                 southbound = new Southbound(server.store(), targets, this::connect, Clock.systemUTC(), "server-1"));
-        southbound.start();
+        southbound.start(new Supervisor(), server.service());
         await().until(() -> backends.size() > before);
     }
 

@@ -14,6 +14,7 @@ import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
@@ -83,7 +84,7 @@ class SouthboundTest {
 
     @BeforeEach
     void addTheShop() {
-        southbound.start();
+        southbound.start(new Supervisor(), server.service());
         server.commit(update(TargetId.SYSTEM, "/system/targets/target[name=shop]", """
             {"model":"shop","version":"1.0.0","connection":{"address":"127.0.0.1","port":1,"tls":false,"exclusive":true}}\
             """));

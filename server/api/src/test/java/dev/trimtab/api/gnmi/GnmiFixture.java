@@ -102,7 +102,7 @@ final class GnmiFixture implements AutoCloseable {
         transactions.start();
         timer = supervisor.start(transactions.confirmedCommits().timer());
         southbound = new Southbound(store, targets, connector, clock, "test");
-        southbound.start();
+        southbound.start(supervisor, transactions);
         var reads = new ReadService(targets, authorizer);
         var services = new GnmiServices(
                 models,

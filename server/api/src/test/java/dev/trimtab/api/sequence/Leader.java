@@ -93,7 +93,7 @@ public final class Leader implements AutoCloseable {
                 clock,
                 TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT)));
         transactions.start();
-        southbound.serve(transactions);
+
         features = parts.keep(new Features(
                 new Infrastructure(
                         store,
@@ -124,7 +124,7 @@ public final class Leader implements AutoCloseable {
                         clock),
                 makers.of(folder, southbound.unrestored())));
         platform = features.platform();
-        parts.keep(southbound).start(supervisor);
+        parts.keep(southbound).start(supervisor, transactions);
         parts.keep(platform.workflows()).start(supervisor, CrashGuard.NONE);
         periodic.add(transactions.confirmedCommits().timer());
         features.all().stream()

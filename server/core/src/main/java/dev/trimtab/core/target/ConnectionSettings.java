@@ -33,7 +33,7 @@ public record ConnectionSettings(
         addresses = List.copyOf(addresses);
     }
 
-    /** Settings with which an adapter leaves the objects of a removed target where they are. */
+    /** Settings for a backend on the network that follows the gNMI specification. */
     public ConnectionSettings(
             List<String> addresses,
             int port,
@@ -42,7 +42,8 @@ public record ConnectionSettings(
             Duration requestTimeout,
             boolean exclusive,
             Drift drift,
-            Messages messages) {
+            Messages messages,
+            boolean deletesOnRemoval) {
         this(
                 addresses,
                 port,
@@ -52,7 +53,7 @@ public record ConnectionSettings(
                 exclusive,
                 drift,
                 messages,
-                false,
+                deletesOnRemoval,
                 null,
                 DeviceProfile.STANDARD,
                 null);

@@ -15,8 +15,4 @@ public record TargetSettings(TargetId target, ModelId model, Map<String, Connect
     public TargetSettings {
         backends = Collections.unmodifiableSortedMap(new TreeMap<>(backends));
     }
-
-    public boolean hasNetconf() {
-        return backends.values().stream().anyMatch(one -> one.netconf() != null);
-    }
 }

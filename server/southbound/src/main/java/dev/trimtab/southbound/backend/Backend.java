@@ -34,9 +34,31 @@ public interface Backend extends AutoCloseable {
      */
     void set(BackendChange change) throws BackendRefusedException, BackendUnavailableException;
 
+    /** Whether the protocol has confirmed commits that end with their session. A device may still lack a {@link #rollbackTimer}. */
+    default boolean hasSessionRollback() {
+        return false;
+    }
+
     /** Present if the backend can undo a change by itself in this session. */
     default Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableException {
         return Optional.empty();
+    }
+
+    /**
+     * How the form of a device's requests affects their size.
+     *
+     * @param bytesPerPath added to each path
+     * @param lacksRoot whether a value at the root is sent as one operation for each node in it, with module names
+     * @param wrapsValues whether each value repeats the name of its node
+     */
+    record Encoding(int bytesPerPath, boolean lacksRoot, boolean wrapsValues) {
+        public boolean lacks(Path path) {
+            return lacksRoot && path.isRoot();
+        }
+    }
+
+    default Encoding encoding() {
+        return new Encoding(0, false, false);
     }
 
     /** Whether changes carry their term. False once the backend has shown in this session that it has no master arbitration. */

@@ -2,7 +2,6 @@ package dev.trimtab.southbound.diff;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
@@ -13,6 +12,7 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendChange.Replacement;
 import dev.trimtab.southbound.backend.BackendChange.Update;
@@ -34,9 +34,9 @@ public final class ChangeParts {
     private final LoadedModel model;
     private final long term;
     private final long bytesMax;
-    private final DeviceProfile profile;
+    private final Backend.Encoding encoding;
 
-    /** What the profile may add to an element of a path, or around a value. */
+    /** What the encoding may add to an element of a path, or around a value. */
     private final int moduleBytesMax;
 
     private final List<BackendChange> parts = new ArrayList<>();
@@ -45,9 +45,9 @@ public final class ChangeParts {
     private final List<Update> updates = new ArrayList<>();
     private long bytes;
 
-    private ChangeParts(LoadedModel model, long term, long messageBytesMax, DeviceProfile profile) {
-        this.profile = profile;
-        this.moduleBytesMax = profile.lacksRoot()
+    private ChangeParts(LoadedModel model, long term, long messageBytesMax, Backend.Encoding encoding) {
+        this.encoding = encoding;
+        this.moduleBytesMax = encoding.lacksRoot()
                 ? 8
                         + model.modules().stream()
                                 .mapToInt(module -> module.name().length())
@@ -61,8 +61,8 @@ public final class ChangeParts {
 
     /** The change itself if it fits. A single value that is too large gets a part of its own, which the backend will refuse. */
     public static List<BackendChange> of(
-            BackendChange change, LoadedModel model, long messageBytesMax, DeviceProfile profile) {
-        var split = new ChangeParts(model, change.term(), messageBytesMax, profile);
+            BackendChange change, LoadedModel model, long messageBytesMax, Backend.Encoding encoding) {
+        var split = new ChangeParts(model, change.term(), messageBytesMax, encoding);
         if (split.size(change) <= split.bytesMax && !split.writesMissingRoot(change)) {
             return List.of(change);
         }
@@ -78,8 +78,8 @@ public final class ChangeParts {
 
     /** A value at a root that the device lacks becomes an operation for each node in it, which takes more room. */
     private boolean writesMissingRoot(BackendChange change) {
-        return change.replacements().stream().anyMatch(one -> profile.lacks(one.path()))
-                || change.updates().stream().anyMatch(one -> profile.lacks(one.path()));
+        return change.replacements().stream().anyMatch(one -> encoding.lacks(one.path()))
+                || change.updates().stream().anyMatch(one -> encoding.lacks(one.path()));
     }
 
     private long size(BackendChange change) {
@@ -97,10 +97,10 @@ public final class ChangeParts {
         long fields = path.elements().stream()
                 .mapToLong(element -> 1 + element.keys().size())
                 .sum();
-        long ofProfile = profile.origin().getBytes(UTF_8).length
+        long overhead = encoding.bytesPerPath()
                 + (path.elements().size() + 2L) * moduleBytesMax
-                + (profile.wrapsValues() ? path.toString().length() : 0);
-        return 24 + ofProfile + 8 * fields + path.toString().getBytes(UTF_8).length + jsonBytes;
+                + (encoding.wrapsValues() ? path.toString().length() : 0);
+        return 24 + overhead + 8 * fields + path.toString().getBytes(UTF_8).length + jsonBytes;
     }
 
     /** A replacement that is too large replaces the node with its own leaves; updates then add the rest. */
@@ -121,7 +121,7 @@ public final class ChangeParts {
     }
 
     private Optional<Match> tooLarge(Path path, byte[] json) {
-        if (size(path, json.length) <= bytesMax && !profile.lacks(path)) {
+        if (size(path, json.length) <= bytesMax && !encoding.lacks(path)) {
             return Optional.empty();
         }
         Instance at = PathResolver.resolve(model, path);

@@ -40,7 +40,7 @@ public final class Difference {
 
     /**
      * The difference at the nodes that changed since; the cost is theirs and not the configuration's. Where entries of an ordered list
-     * have moved, the node around the list is replaced: gNMI has no path for a whole list.
+     * have moved, the node around the list is replaced: a change has no path for a whole list.
      *
      * @param held what the backend has; several where it is not known which changes reached it
      * @param touched paths of every edit from one of them to {@code intended}

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
-/** An ordered list as a shared device has it. gNMI cannot move an entry: it is deleted and appended. */
+/** An ordered list as a shared device has it. A change cannot move an entry: it is deleted and appended. */
 final class ListOnDevice {
     private final LoadedModel model;
     private final Path list;

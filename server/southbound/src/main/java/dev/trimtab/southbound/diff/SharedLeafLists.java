@@ -30,7 +30,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
- * Keeps the values that others have put into leaf-lists of a shared device. gNMI writes a leaf-list only as a whole, so theirs are read and
+ * Keeps the values that others have put into leaf-lists of a shared device. A change writes a leaf-list only as a whole, so theirs are read and
  * sent with ours. A leaf-list in which a person has a value is sent as it is. Not thread-safe.
  */
 public final class SharedLeafLists {

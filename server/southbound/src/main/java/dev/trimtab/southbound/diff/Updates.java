@@ -16,12 +16,12 @@ import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
-/** Makes the updates of a gNMI Set, at paths that every device has. */
+/** Makes the updates of a change, at paths that every device has. */
 final class Updates {
     private Updates() {}
 
     /**
-     * Sends a container, or a list as a whole, within the entry or the root around it. gNMI has no path for a whole list, and devices
+     * Sends a container, or a list as a whole, within the entry or the root around it. A change has no path for a whole list, and devices
      * whose schema leaves out the containers around lists have none for those.
      */
     static Update of(Instance at, NormalizedNode node) {

@@ -1,4 +1,4 @@
-/** Works out the gNMI operations that bring a backend from one configuration to another. */
+/** Works out the deletes, replacements and updates that bring a backend from one configuration to another. */
 @NullMarked
 package dev.trimtab.southbound.diff;
 

@@ -104,7 +104,7 @@ final class DriftCheck {
         return new Found(check.edits.stream().distinct().toList(), List.of(), check.lost > check.kept, isUnderstood);
     }
 
-    /** The containers at the top that have something; all of it where there are lists, for which gNMI has no path. */
+    /** The containers at the top that have something; all of it where there are lists, which have no path of their own. */
     private static List<Path> parts(TargetSnapshot given) {
         List<Match> top = Nodes.below(given, Instance.root(given.model()));
         return top.stream().allMatch(one -> one.instance().schema().kind() == Kind.CONTAINER)

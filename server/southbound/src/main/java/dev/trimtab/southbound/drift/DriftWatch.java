@@ -16,8 +16,8 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.DeviceReads;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
-import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.state.StateReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +43,7 @@ public final class DriftWatch implements Controller {
     /** How long somebody who asks waits for the answer. Routers take many seconds to tell what they have. */
     private static final Duration PATIENCE = Duration.ofSeconds(25);
 
-    private final Reconciler.Context context;
+    private final BackendContext context;
     private final Backend backend;
     private final Backlog backlog;
     private final Adoption adoption;
@@ -76,7 +76,7 @@ public final class DriftWatch implements Controller {
 
     /** The leaves of {@code environment} may have any value at the backend. */
     public DriftWatch(
-            Reconciler.Context context,
+            BackendContext context,
             Backend backend,
             Backlog backlog,
             Adoption adoption,

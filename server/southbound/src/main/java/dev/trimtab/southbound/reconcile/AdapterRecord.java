@@ -8,7 +8,6 @@ import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -106,10 +105,7 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED,
-                json.path("delete").asBoolean(),
-                null,
-                DeviceProfile.STANDARD,
-                null);
+                json.path("delete").asBoolean());
         if (json.has("adapter")) {
             connection = ConnectionSettings.of(
                     JSON.convertValue(json.get("adapter"), Embedded.class).settings(),

@@ -36,7 +36,7 @@ final class AdapterResults {
     /** What the previous Set brought, if it was refused. */
     private @Nullable Revision refused;
 
-    AdapterResults(Reconciler.Context context) {
+    AdapterResults(BackendContext context) {
         this.backend = context.id();
         this.accounting = context.accounting();
         this.results = context.results();

@@ -15,7 +15,7 @@ final class AdapterSession {
     /** A device that does not answer Capabilities must not delay every change. */
     private static final Duration ASK_AGAIN = Duration.ofSeconds(60);
 
-    private final Reconciler.Context context;
+    private final BackendContext context;
     private final Backend backend;
     private final AdapterResults results;
     private long session;
@@ -23,7 +23,7 @@ final class AdapterSession {
     private boolean isAdapter;
     private boolean isEnrolled;
 
-    AdapterSession(Reconciler.Context context, Backend backend, AdapterResults results) {
+    AdapterSession(BackendContext context, Backend backend, AdapterResults results) {
         this.context = context;
         this.backend = backend;
         this.results = results;

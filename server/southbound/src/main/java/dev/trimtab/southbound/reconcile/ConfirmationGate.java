@@ -25,7 +25,7 @@ final class ConfirmationGate {
     /** What the adapter has accepted with the mark; null if it defers nothing. */
     private @Nullable TargetSnapshot deferring;
 
-    ConfirmationGate(Reconciler.Context context, Backend backend) {
+    ConfirmationGate(BackendContext context, Backend backend) {
         this.backend = backend;
         this.held = context.held();
         this.marks = context.marks();

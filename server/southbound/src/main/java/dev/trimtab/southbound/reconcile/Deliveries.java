@@ -38,7 +38,7 @@ final class Deliveries implements AutoCloseable {
     private static final Report FORGOTTEN =
             new Report(0, Status.NOT_VERIFIED, "the adapter no longer knows what became of it");
 
-    private final Reconciler.Context context;
+    private final BackendContext context;
     private final Backend backend;
     private final Semaphore news = new Semaphore(0);
     private final Thread poller;
@@ -49,7 +49,7 @@ final class Deliveries implements AutoCloseable {
     /** What the adapter says of the revisions that follow {@code after}, up to the one under which the report is filed. */
     private record Report(long after, Status status, String reason) {}
 
-    Deliveries(Reconciler.Context context, Backend backend) {
+    Deliveries(BackendContext context, Backend backend) {
         this.context = context;
         this.backend = backend;
         this.poller =

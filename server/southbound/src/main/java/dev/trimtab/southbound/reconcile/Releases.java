@@ -72,13 +72,13 @@ public final class Releases implements AutoCloseable {
         this.onReleased = onReleased;
     }
 
-    /** Says how to wait until the targets are as the log has them. */
-    public void awaitLogWith(Runnable wait) {
-        awaitLog = wait;
-    }
-
-    /** Goes on with what the last run has not finished. */
-    public void start(Supervisor supervisor) {
+    /**
+     * Resumes the releases that the last run has not finished.
+     *
+     * @param awaitLog waits until the targets have caught up with the log
+     */
+    public void start(Supervisor supervisor, Runnable awaitLog) {
+        this.awaitLog = awaitLog;
         this.supervisor = supervisor;
         for (Table.Row<AdapterRecord> stored : adapters.rows()) {
             AdapterRecord adapter = stored.value();

@@ -35,7 +35,7 @@ final class TimedCommit {
     private static final String LOST =
             "the session ended before the device had answered a confirmation, so it may have undone the change";
 
-    private final Reconciler.Context context;
+    private final BackendContext context;
     private final RollbackTimer timer;
     private final Sent sent;
     private Instant deadline;
@@ -49,7 +49,7 @@ final class TimedCommit {
         UNDONE
     }
 
-    TimedCommit(Reconciler.Context context, RollbackTimer timer, Sent sent, Instant deadline) {
+    TimedCommit(BackendContext context, RollbackTimer timer, Sent sent, Instant deadline) {
         this.context = context;
         this.timer = timer;
         this.sent = sent;
@@ -57,7 +57,7 @@ final class TimedCommit {
     }
 
     /** When a configuration is undone; empty if it is confirmed, or needs no confirmation. In the past if it is undone already. */
-    static Optional<Instant> deadline(Reconciler.Context context, TargetSnapshot configuration) {
+    static Optional<Instant> deadline(BackendContext context, TargetSnapshot configuration) {
         RevisionMarks marks = context.marks();
         return marks.deadline(configuration.target(), configuration.revision())
                 .or(() -> marks.isUnconfirmed(configuration.target(), configuration.revision())
@@ -66,7 +66,7 @@ final class TimedCommit {
     }
 
     /** Takes back "applied" for what the device had only for as long as a session lasted. */
-    static void noteLostSession(Reconciler.Context context) throws InterruptedException {
+    static void noteLostSession(BackendContext context) throws InterruptedException {
         for (TargetSnapshot sent : context.held().unconfirmed()) {
             if (context.results()
                     .recorded(context.id(), sent.transaction())
@@ -93,7 +93,7 @@ final class TimedCommit {
      * Forgets the commits that were undone while the device was away. If it still has all of one, it had the same before or has failed to roll
      * back. The two look alike, so what the commit added is reported as left behind, and not deleted.
      */
-    static void findRollbacks(Reconciler.Context context, Backend backend, TargetSnapshot intended)
+    static void findRollbacks(BackendContext context, Backend backend, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         for (TargetSnapshot sent : context.held().unconfirmed()) {
             if (sent.revision().compareTo(intended.revision()) < 0

@@ -20,7 +20,7 @@ final class TransactionSequence {
     private final LongFunction<Optional<CommittedTransaction>> log;
     private Revision least = new Revision(0);
 
-    TransactionSequence(Reconciler.Context context, Backend backend, Backlog backlog) {
+    TransactionSequence(BackendContext context, Backend backend, Backlog backlog) {
         this.backend = backend;
         this.backlog = backlog;
         this.held = context.held();

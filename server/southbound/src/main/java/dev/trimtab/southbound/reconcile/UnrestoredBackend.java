@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
  * Takes the place of the {@link Reconciler} while a target is not restored. It sends nothing and says why. The connection stays, so the
  * backend's configuration can be imported.
  */
-public record UnrestoredBackend(Reconciler.Context context, Backend backend, Backlog backlog) implements Runnable {
+public record UnrestoredBackend(BackendContext context, Backend backend, Backlog backlog) implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(UnrestoredBackend.class);
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.instruments.trace.Applying;
 import dev.trimtab.model.Path;
@@ -35,6 +36,7 @@ import dev.trimtab.southbound.state.Observation;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,6 +68,7 @@ final class GnmiBackend implements Backend {
     private final DeviceReader reader;
     private final Duration timeout;
     private final long messageBytesMax;
+    private final Encoding encoding;
     private volatile long sessionWithoutArbitration = -1;
     private volatile Features features = Features.NONE;
     private volatile boolean inspects;
@@ -83,6 +86,14 @@ final class GnmiBackend implements Backend {
         this.connection = connection;
         this.timeout = settings.requestTimeout();
         this.messageBytesMax = settings.messages().bytesMax();
+        DeviceProfile profile = settings.profile();
+        this.encoding = new Encoding(
+                profile.origin().getBytes(StandardCharsets.UTF_8).length, profile.lacksRoot(), profile.wrapsValues());
+    }
+
+    @Override
+    public Encoding encoding() {
+        return encoding;
     }
 
     @Override

@@ -273,7 +273,8 @@ class ConnectionTest {
                 Duration.ofSeconds(20),
                 false,
                 ConnectionSettings.Drift.DEFAULT,
-                ConnectionSettings.Messages.UNBOUNDED);
+                ConnectionSettings.Messages.UNBOUNDED,
+                false);
         backend = new GnmiConnector(CredentialSource.below(folder), 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
     }

@@ -111,7 +111,8 @@ class GnmiBackendTest {
                 Duration.ofSeconds(20),
                 false,
                 ConnectionSettings.Drift.DEFAULT,
-                ConnectionSettings.Messages.UNBOUNDED);
+                ConnectionSettings.Messages.UNBOUNDED,
+                false);
         backend = new GnmiConnector(CredentialSource.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
         await().until(() -> backend.session() > 0);

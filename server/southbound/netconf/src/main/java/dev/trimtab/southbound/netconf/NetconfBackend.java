@@ -71,6 +71,11 @@ final class NetconfBackend implements Backend {
     }
 
     @Override
+    public boolean hasSessionRollback() {
+        return true;
+    }
+
+    @Override
     public Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableException {
         return Optional.of(connection.require().datastores())
                 .filter(Datastores::canConfirm)

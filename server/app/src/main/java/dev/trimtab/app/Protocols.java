@@ -1,0 +1,42 @@
+package dev.trimtab.app;
+
+import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.Leadership;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.adapter.AdapterHost;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Connector;
+import dev.trimtab.southbound.gnmi.GnmiConnector;
+import dev.trimtab.southbound.netconf.NetconfConnector;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Connects to each backend with the protocol that its settings name. */
+record Protocols(GnmiConnector gnmi, NetconfConnector netconf) implements Connector, AutoCloseable {
+    static Protocols of(
+            CredentialSource credentials,
+            int messageBytesMax,
+            AdapterHost adapters,
+            Leadership leadership,
+            Targets targets) {
+        Function<TargetId, Optional<LoadedModel>> models =
+                target -> targets.find(target).map(TargetView::model);
+        return new Protocols(
+                new GnmiConnector(credentials, messageBytesMax, adapters, models),
+                new NetconfConnector(credentials, messageBytesMax, leadership, models));
+    }
+
+    @Override
+    public Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
+        return (settings.netconf() == null ? gnmi : netconf).connect(target, settings, onSession);
+    }
+
+    @Override
+    public void close() {
+        netconf.close();
+    }
+}

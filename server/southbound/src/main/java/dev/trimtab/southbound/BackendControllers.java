@@ -1,0 +1,164 @@
+package dev.trimtab.southbound;
+
+import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.runtime.controller.Supervised;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.reconcile.AdapterRecord;
+import dev.trimtab.southbound.state.StateReports;
+import dev.trimtab.southbound.state.TargetState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one {@link BackendController} for each backend of each target, and restarts it when its settings change. Thread-safe. */
+final class BackendControllers {
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Targets targets;
+    private final StateReports reports;
+    private final Map<TargetId, Running> running = new ConcurrentHashMap<>();
+    private volatile BackendController.@Nullable Shared shared;
+    private volatile boolean closed;
+
+    /** The controllers of one target's backends. */
+    private record Running(
+            TargetSettings settings, TargetState state, List<BackendController> backends, List<Supervised> threads) {
+        void end() {
+            threads.forEach(Supervised::cancel);
+            backends.forEach(BackendController::end);
+        }
+    }
+
+    BackendControllers(Targets targets, StateReports reports) {
+        this.targets = targets;
+        this.reports = reports;
+    }
+
+    void start(BackendController.Shared services) {
+        shared = services;
+        targets.onSettings(this::follow);
+        configured().forEach(this::follow);
+    }
+
+    /** A target's controllers. Waits while they are being restarted. */
+    synchronized List<BackendController> of(TargetId target) {
+        return peek(target);
+    }
+
+    /** As {@link #of} without waiting, so it is empty during a restart. */
+    List<BackendController> peek(TargetId target) {
+        Running present = running.get(target);
+        return present == null ? List.of() : present.backends();
+    }
+
+    Stream<TargetId> configured() {
+        return targets.all().stream()
+                .map(view -> view.snapshot().target())
+                .filter(target -> targets.settings(target).isPresent());
+    }
+
+    /** Starts, ends or restarts a target's controllers to match its settings. */
+    private synchronized void follow(TargetId target) {
+        BackendController.Shared services = Objects.requireNonNull(shared);
+        TargetSettings wanted = targets.settings(target).orElse(null);
+        Running present = running.get(target);
+        if (wanted == null && !closed) {
+            services.releases()
+                    .removed(
+                            target,
+                            present == null
+                                    ? List.of()
+                                    : present.settings().backends().values());
+        }
+        if (present != null && !present.settings().equals(wanted)) {
+            stop(target, present);
+            present = null;
+        }
+        if (closed || present != null) {
+            return;
+        }
+        var state = new TargetState(
+                target, wanted == null ? Set.of() : wanted.backends().keySet(), reports);
+        if (wanted == null) {
+            state.removed();
+        } else if (wanted.backends().isEmpty()) {
+            state.unconnected();
+        } else {
+            List<BackendController> backends = wanted.backends().keySet().stream()
+                    .map(name -> new BackendController(wanted, name, state, services))
+                    .toList();
+            running.put(
+                    target,
+                    new Running(
+                            wanted,
+                            state,
+                            backends,
+                            backends.stream().map(services.supervisor()::start).toList()));
+        }
+    }
+
+    private void stop(TargetId target, Running present) {
+        present.backends().forEach(BackendController::withdraw);
+        present.end();
+        present.state().withdraw();
+        running.remove(target);
+    }
+
+    /** New controllers begin with the newest configuration, so no backend gets one from before a release. */
+    synchronized void restart(TargetId target) {
+        Running present = running.get(target);
+        if (present != null && targets.settings(target).isPresent()) {
+            stop(target, present);
+            follow(target);
+        }
+    }
+
+    /** Retries the refused changes of all targets of an adapter. */
+    synchronized void retryAt(ConnectionSettings adapter) {
+        running.values().stream()
+                .flatMap(present -> present.backends().stream())
+                .filter(backend -> AdapterRecord.address(backend.connection()).equals(AdapterRecord.address(adapter)))
+                .forEach(backend -> backend.backlog().signal());
+    }
+
+    synchronized void add(Change change) {
+        if (change.tree() == Change.Tree.INTENDED) {
+            of(change.target()).forEach(backend -> backend.backlog().add(change));
+        }
+    }
+
+    /** The feed has dropped changes, so each reconciler has to compare configurations. */
+    synchronized void missedChanges() {
+        running.forEach((target, present) -> targets.find(target).ifPresent(view -> {
+            for (BackendController backend : present.backends()) {
+                backend.backlog().missed(view.snapshot().revision());
+                backend.backlog().signal();
+            }
+        }));
+    }
+
+    void close() {
+        closed = true;
+        List<Running> stopping;
+        synchronized (this) {
+            stopping = List.copyOf(running.values());
+            running.clear();
+        }
+        stopping.forEach(present -> {
+            present.end();
+            present.threads().forEach(Supervised::interrupt);
+        });
+        long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        for (Running present : stopping) { // an answer that has just come is still recorded
+            present.threads().forEach(thread -> thread.awaitStop(Duration.ofNanos(end - System.nanoTime())));
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.trimtab.southbound.reconcile;
+
+import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
+import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.southbound.backend.ApplyObserver;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.PriorValues;
+import dev.trimtab.southbound.state.Accounting;
+import dev.trimtab.southbound.state.StateReport;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+
+/** One backend's settings and state, with the server's services that its reconciler and its drift check use. */
+public record BackendContext(
+        BackendId id,
+        TargetSettings settings,
+        ConnectionSettings connection,
+        SentRevisions held,
+        LateSets lateSets,
+        Targets targets,
+        Results results,
+        StateReport report,
+        Accounting accounting,
+        Releases releases,
+        RevisionMarks marks,
+        LongFunction<Optional<CommittedTransaction>> log,
+        InstantSource clock,
+        ApplyObserver observer,
+        Function<TargetSnapshot, Claims> claims,
+        PriorValues prior) {
+    /** The claims are unknown while a model that services need is being loaded. */
+    public Claims claimsOn(TargetSnapshot snapshot) throws BackendUnavailableException {
+        try {
+            return claims.apply(snapshot);
+        } catch (FailureException e) {
+            throw BackendUnavailableException.unfinished(e.failure().message());
+        }
+    }
+
+    /** Whether each new session gets the whole configuration, whatever the backend has. */
+    boolean correctsDrift() {
+        return connection.drift().policy() == Policy.CORRECT;
+    }
+}

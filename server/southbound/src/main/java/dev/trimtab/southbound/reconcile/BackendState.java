@@ -1,0 +1,28 @@
+package dev.trimtab.southbound.reconcile;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import org.jspecify.annotations.Nullable;
+
+/** A reconciler's knowledge of its backend's configuration. Not thread-safe. */
+final class BackendState {
+    static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
+
+    /** The configuration that the backend confirmed in this session; null if unknown. */
+    @Nullable
+    TargetSnapshot applied;
+
+    /** Whether the backend has refused a change since its last confirmation. */
+    boolean hasRefused;
+
+    /** Whether a change has failed since then, so that the backend may have any part of it. */
+    boolean hasFailed;
+
+    /** Why a drift check is needed after the next confirmation; empty if none is. */
+    String unverified = "";
+
+    void confirmed(TargetSnapshot configuration) {
+        applied = configuration;
+        hasRefused = false;
+        hasFailed = false;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.trimtab.southbound.reconcile;
+
+import dev.trimtab.core.log.Skipped;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.reconcile.ChangePlanner.Plan;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records a backend's answers as the results of transactions. Not thread-safe. */
+final class ResultRecorder {
+    private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
+    private static final String UNTIMED = "without a confirmed commit on the device: only the server can undo it";
+
+    private final BackendContext context;
+    private final Backend backend;
+    private final Backlog backlog;
+    private final AdapterResults adapterResults;
+    private final Deliveries deliveries;
+    private boolean lacksTimer;
+
+    ResultRecorder(
+            BackendContext context,
+            Backend backend,
+            Backlog backlog,
+            AdapterResults adapterResults,
+            Deliveries deliveries) {
+        this.context = context;
+        this.backend = backend;
+        this.backlog = backlog;
+        this.adapterResults = adapterResults;
+        this.deliveries = deliveries;
+    }
+
+    /** Sets whether the backend has a rollback timer for the next change. */
+    void hasTimer(boolean hasTimer) {
+        lacksTimer = !hasTimer && backend.hasSessionRollback();
+    }
+
+    /** The device waits for a confirmation. The result is isolated, so that the store keeps the revision before it. */
+    void provisional(TargetSnapshot sent) throws InterruptedException {
+        add(result(sent.transaction(), sent.revision(), TargetResult.Status.APPLIED, TimedCommit.SENT)
+                .isolated());
+    }
+
+    /** @param isRepeated whether the backend has confirmed this revision before */
+    void confirmed(TargetSnapshot intended, List<Backlog.Step> steps, Plan plan, boolean isRepeated)
+            throws InterruptedException {
+        List<Revision> carried = backlog.carriedBy(intended.revision());
+        boolean awaitsSystems =
+                backend.features().reportsDeliveries() && !plan.change().isEmpty();
+        adapterResults.confirmed(intended, awaitsSystems ? List.of() : steps, carried);
+        if (awaitsSystems) {
+            deliveries.start();
+            if (!isRepeated) {
+                deliveries.accepted(intended, steps, carried, adapterResults);
+            }
+        } else if (!plan.change().isEmpty() || !isRepeated) {
+            applied(intended, steps, plan.leftBehind());
+            log.atInfo()
+                    .addKeyValue("target", context.id())
+                    .addKeyValue("transaction", intended.transaction())
+                    .addKeyValue("revision", intended.revision().value())
+                    .log("applied by the backend");
+        }
+    }
+
+    private void applied(TargetSnapshot sent, List<Backlog.Step> steps, List<Path> leftBehind)
+            throws InterruptedException {
+        String remark = leftBehind.isEmpty()
+                ? adapterResults.exceptions(sent, steps)
+                : "still on the device, which has or may have configuration of others in it: "
+                        + leftBehind.stream().map(Path::toString).collect(Collectors.joining(", "));
+        Revision revision = sent.revision();
+        if (lacksTimer && context.marks().isUnconfirmed(context.id().target(), revision)) {
+            remark += (remark.isEmpty() ? "" : "; ") + UNTIMED;
+        }
+        add(result(sent.transaction(), revision, TargetResult.Status.APPLIED, remark)
+                .skipping(Skipped.before(revision, backlog.carriedBy(revision))));
+    }
+
+    void refused(TargetSnapshot sent, List<Backlog.Step> steps, String reason) throws InterruptedException {
+        for (Backlog.Step step : steps.subList(Math.max(0, steps.size() - TargetResult.KEPT), steps.size())) {
+            if (step.revision().compareTo(sent.revision()) < 0) {
+                refused(step.transaction(), step.revision(), reason);
+            }
+        }
+        refused(sent.transaction(), sent.revision(), reason);
+    }
+
+    private void refused(long transaction, Revision revision, String reason) throws InterruptedException {
+        if (!adapterResults.hasArrived(transaction)) {
+            add(result(transaction, revision, TargetResult.Status.REFUSED, reason));
+        }
+    }
+
+    private TargetResult result(long transaction, Revision revision, TargetResult.Status status, String message) {
+        return new TargetResult(
+                context.id(), transaction, revision, status, context.clock().instant(), message);
+    }
+
+    private void add(TargetResult result) throws InterruptedException {
+        if (result.index() > 0) {
+            context.results().add(List.of(result));
+        }
+    }
+}
