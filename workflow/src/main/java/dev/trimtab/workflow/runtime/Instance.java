@@ -5,10 +5,12 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Dialect;
+import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.State;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,5 +111,13 @@ public record Instance(
     /** The id of the instance that a step of another one starts. */
     static String child(String parent, State.Pending step) {
         return parent + "." + step.number();
+    }
+
+    /** The approval that it waits for. */
+    Optional<Effect.Approval> approval() {
+        return Optional.ofNullable(state.pending())
+                .map(State.Pending::effect)
+                .filter(Effect.Approval.class::isInstance)
+                .map(Effect.Approval.class::cast);
     }
 }

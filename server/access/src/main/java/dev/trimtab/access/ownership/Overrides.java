@@ -23,33 +23,49 @@ import java.util.stream.Stream;
 /** Places where administrators have set the ownership of Git and services aside for a time. They are records, since Git may own {@code system} too. Thread-safe. */
 public final class Overrides {
 
+    /** The end with which a pause or a removal is stored and shown. */
     private static final Instant NEVER = Instant.parse("9999-12-31T00:00:00Z");
+
     private static final RulePattern BINDINGS = new RulePattern(Path.parse("/system/bindings"));
     private static final int COUNT_MAX = 200;
     private static final int TEXT_MAX = 1000;
     private static final Duration DURATION_MAX = Duration.ofDays(30);
 
-    /** One record has all that end at a time. */
+    /** One record has all timed overrides. */
     private final Table<List<Entry>> timed;
     /** Each stop has a record of its own, which is written with its transaction. */
     private final Table<Entry> stops;
 
     private final InstantSource clock;
 
+    /** Why an override exists, which decides how it ends. */
+    public sealed interface Kind {
+        /** An administrator lets people write at the place until a time. */
+        record Timed(Instant until) implements Kind {}
+
+        /** Keeps a loop paused or a workflow disabled. No commit ends it, because the commit may be older than the stop. */
+        record Pause() implements Kind {}
+
+        /** Keeps a removed account out of a binding. It lets nobody write there. */
+        record Removal() implements Kind {}
+
+        private static Kind ofStop(RulePattern place) {
+            return BINDINGS.covers(place.path()) ? new Removal() : new Pause();
+        }
+    }
+
     /**
      * One override.
      *
      * @param hasMarks false if 0.4.0 began it, which did not store the nodes that people changed under it
      */
-    public record Entry(TargetId target, RulePattern place, String by, String reason, Instant until, boolean hasMarks) {
-        /** Whether it keeps a loop paused or a workflow disabled. No commit ends that: it may be older than the stop. */
+    public record Entry(TargetId target, RulePattern place, String by, String reason, Kind kind, boolean hasMarks) {
         public boolean isPause() {
-            return until.equals(NEVER) && !isRemoval();
+            return kind instanceof Kind.Pause;
         }
 
-        /** Whether it keeps a removed account out of a binding. It lets nobody write there. */
-        boolean isRemoval() {
-            return until.equals(NEVER) && BINDINGS.covers(place.path());
+        public Instant until() {
+            return kind instanceof Kind.Timed(Instant until) ? until : NEVER;
         }
 
         public ObjectNode json() {
@@ -59,7 +75,7 @@ public final class Overrides {
                     .put("path", place.toString())
                     .put("by", by)
                     .put("reason", reason)
-                    .put("until", until.toString());
+                    .put("until", until().toString());
         }
 
         private ObjectNode stored() {
@@ -67,12 +83,14 @@ public final class Overrides {
         }
 
         private static Entry of(JsonNode json) {
+            var place = new RulePattern(Path.parse(json.path("path").asText()));
+            Instant until = Instant.parse(json.path("until").asText());
             return new Entry(
                     new TargetId(json.path("target").asText()),
-                    new RulePattern(Path.parse(json.path("path").asText())),
+                    place,
                     json.path("by").asText(),
                     json.path("reason").asText(),
-                    Instant.parse(json.path("until").asText()),
+                    until.equals(NEVER) ? Kind.ofStop(place) : new Kind.Timed(until),
                     json.path("marks").asBoolean());
         }
     }
@@ -111,7 +129,7 @@ public final class Overrides {
     /** Those that let people write to a target. */
     public List<Entry> allowingWrites(TargetId target) {
         return active().stream()
-                .filter(entry -> entry.target().equals(target) && !entry.isRemoval())
+                .filter(entry -> entry.target().equals(target) && !(entry.kind() instanceof Kind.Removal))
                 .toList();
     }
 
@@ -122,16 +140,17 @@ public final class Overrides {
 
     /** The record that keeps a stop at a place of {@code system}. */
     public RecordChange beginStop(RulePattern place, String by) {
+        Kind kind = Kind.ofStop(place);
         return stops.change(
                 place.toString(),
                 new Entry(
                         TargetId.SYSTEM,
                         place,
                         by,
-                        BINDINGS.covers(place.path())
+                        kind instanceof Kind.Removal
                                 ? "an account was removed; this holds until a commit changes the place"
                                 : "stopped; this holds until it is ended here",
-                        NEVER,
+                        kind,
                         true));
     }
 
@@ -166,7 +185,12 @@ public final class Overrides {
         List<Entry> next = without(target, place);
         boolean hasMarks = timed().stream().allMatch(earlier -> earlier.hasMarks() || next.contains(earlier));
         var entry = new Entry(
-                target, place, by, reason, clock.instant().plus(duration).truncatedTo(ChronoUnit.MILLIS), hasMarks);
+                target,
+                place,
+                by,
+                reason,
+                new Kind.Timed(clock.instant().plus(duration).truncatedTo(ChronoUnit.MILLIS)),
+                hasMarks);
         if (next.size() >= COUNT_MAX) {
             throw new Failure.FailedPrecondition("there are " + COUNT_MAX + " overrides already").asException();
         }

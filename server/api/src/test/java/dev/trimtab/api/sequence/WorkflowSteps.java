@@ -61,6 +61,7 @@ final class WorkflowSteps implements Steps {
                     .put("path", step.word(2));
             String id = world.platform()
                     .workflows()
+                    .starter()
                     .start(World.ANN, "write", null, input.set("value", step.json()))
                     .id();
             World.awaitUntil("the workflow", () -> {
@@ -79,7 +80,7 @@ final class WorkflowSteps implements Steps {
                         .all(World.ANN)
                         .isEmpty()) {
             String id = waiting.pop();
-            world.platform().workflows().cancel(World.ANN, id, undoes, "not wanted");
+            world.platform().workflows().steering().cancel(World.ANN, id, undoes, "not wanted");
             World.awaitUntil("the end of the workflow", () -> state(id).status() != State.Status.RUNNING);
         }
     }

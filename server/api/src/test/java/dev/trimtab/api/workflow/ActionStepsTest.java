@@ -50,6 +50,7 @@ final class ActionStepsTest {
 
     private static String start(Workflows workflows, int times) {
         return workflows
+                .starter()
                 .start(
                         Configured.ANN,
                         "blink",
@@ -113,7 +114,7 @@ final class ActionStepsTest {
                     .isEqualTo(504);
             assertThat(calls).hasSize(1);
             answer.complete(JsonNodeFactory.instance.objectNode());
-            second.retry(Configured.ANN, id);
+            second.steering().retry(Configured.ANN, id);
             assertThat(end(second, id).data().path("times").asInt()).isEqualTo(3);
         }
     }

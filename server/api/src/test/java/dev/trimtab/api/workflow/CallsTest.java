@@ -111,7 +111,10 @@ final class CallsTest {
     }
 
     private State run(Workflows workflows, String place) {
-        String id = workflows.start(Configured.ANN, "call", null, input(place)).id();
+        String id = workflows
+                .starter()
+                .start(Configured.ANN, "call", null, input(place))
+                .id();
         return await().atMost(Duration.ofSeconds(40))
                 .until(
                         () -> workflows.require(Configured.ANN, id).state(),
@@ -171,8 +174,12 @@ final class CallsTest {
         server.define("rest", "do: [{a: {wait: PT1H}}]");
         List<String> ids = new ArrayList<>();
         crash(folder.resolve("0"), folder.resolve("1"), 1, workflows -> {
-            ids.add(workflows.start(Configured.ANN, "rest", null, input("")).id());
             ids.add(workflows
+                    .starter()
+                    .start(Configured.ANN, "rest", null, input(""))
+                    .id());
+            ids.add(workflows
+                    .starter()
                     .start(Configured.ANN, "call", null, input(uri + "/hangs"))
                     .id());
         });
@@ -190,7 +197,7 @@ final class CallsTest {
             assertThat(keys).hasSize(3);
             assertThat(workflows.require(Configured.ANN, ids.get(0)).state().status())
                     .isEqualTo(State.Status.RUNNING);
-            workflows.retry(Configured.ANN, ids.get(1));
+            workflows.steering().retry(Configured.ANN, ids.get(1));
             await().until(() -> keys.size() == 4);
             assertThat(keys).containsOnly(ids.get(1) + "/1");
         }
@@ -223,6 +230,7 @@ final class CallsTest {
         try (Workflows workflows = server.engine(server.store)) {
             workflows.start();
             String id = workflows
+                    .starter()
                     .start(Configured.ANN, "retried", null, input(uri + "/away"))
                     .id();
             await().until(() -> workflows
@@ -255,6 +263,7 @@ final class CallsTest {
             }
             assertThat(keys).isEmpty();
             assertThat(String.valueOf(workflows
+                            .starter()
                             .plan(Configured.ANN, "call", null, input(otherPort + "/"))
                             .end()
                             .problem()))
@@ -267,7 +276,8 @@ final class CallsTest {
         String id;
         try (Workflows first = server.engine(server.store)) {
             first.start();
-            id = first.start(Configured.ANN, "call", null, input(uri + "/never"))
+            id = first.starter()
+                    .start(Configured.ANN, "call", null, input(uri + "/never"))
                     .id();
             await().until(() -> first.require(Configured.ANN, id).state().pending() != null);
         }

@@ -79,7 +79,7 @@ final class DroppedEngineTest {
                         .put("name", "c" + i)
                         .put("times", times[i])
                         .put("rests", random.nextBoolean());
-                first.start(Configured.ANN, "count", null, input);
+                first.starter().start(Configured.ANN, "count", null, input);
             }
         }
 

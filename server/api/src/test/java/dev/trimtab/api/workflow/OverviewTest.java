@@ -107,7 +107,10 @@ final class OverviewTest {
                 Workflows workflows = server.engine(server.store)) {
             server.define("grow", definition);
             var input = TextNode.valueOf("x".repeat(Instances.BYTES_MAX / 4));
-            String id = workflows.start(Configured.ANN, "grow", null, input).id();
+            String id = workflows
+                    .starter()
+                    .start(Configured.ANN, "grow", null, input)
+                    .id();
 
             await().until(() -> workflows.require(Configured.ANN, id).state().status() == State.Status.FAILED);
 

@@ -65,7 +65,7 @@ final class RightsTest {
     }
 
     private Instance start(Principal principal, String name) {
-        return workflows.start(principal, name, null, JsonNodeFactory.instance.objectNode());
+        return workflows.starter().start(principal, name, null, JsonNodeFactory.instance.objectNode());
     }
 
     private State end(Instance instance) {
@@ -116,7 +116,8 @@ final class RightsTest {
         assertRefused(() -> start(OPERATOR, "stronger"), "[administrator, operator]");
         assertThatExceptionOfType(FailureException.class)
                 .as("a dry run reads with the rights of the workflow")
-                .isThrownBy(() -> workflows.plan(AUTHOR, "strong", null, JsonNodeFactory.instance.objectNode()))
+                .isThrownBy(
+                        () -> workflows.starter().plan(AUTHOR, "strong", null, JsonNodeFactory.instance.objectNode()))
                 .satisfies(e -> assertThat(e.failure()).isInstanceOf(Failure.Denied.class));
         assertThat(workflows.instances(OPERATOR, _ -> true)).hasSize(1);
         assertThat(workflows.instances(READER, _ -> true))

@@ -104,7 +104,8 @@ final class StartedByThemselvesTest {
         try (Workflows workflows = server.engine(slow)) {
             workflows.start();
             assertThatExceptionOfType(FailureException.class)
-                    .isThrownBy(() -> workflows.start(Configured.ANN, "simple", null, JSON.createObjectNode()));
+                    .isThrownBy(
+                            () -> workflows.starter().start(Configured.ANN, "simple", null, JSON.createObjectNode()));
             server.store.commit(late.get());
 
             awaitCompleted(workflows, 1);

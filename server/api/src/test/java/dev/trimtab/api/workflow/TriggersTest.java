@@ -233,7 +233,7 @@ final class TriggersTest {
         var supervisor = new Supervisor();
         ConfigStore store = failing(failures, "workflows/instance/");
         try (Workflows workflows = server.engine(store)) {
-            workflows.start(Configured.ANN, "nap", null, JsonNodeFactory.instance.objectNode());
+            workflows.starter().start(Configured.ANN, "nap", null, JsonNodeFactory.instance.objectNode());
         }
         server.ahead = Duration.ofHours(2);
         failures.set(Integer.MAX_VALUE);

@@ -43,6 +43,7 @@ final class WaitingTest {
 
     private String begin(String name) {
         return workflows
+                .starter()
                 .start(Configured.ANN, name, null, JsonNodeFactory.instance.objectNode())
                 .id();
     }
@@ -129,13 +130,13 @@ final class WaitingTest {
         String id = begin("careful");
         awaitEffect(id, Effect.Timer.class);
 
-        workflows.cancel(Configured.ANN, id, true, "a mistake");
+        workflows.steering().cancel(Configured.ANN, id, true, "a mistake");
 
         assertThatExceptionOfType(FailureException.class)
-                .isThrownBy(() -> workflows.cancel(Configured.ANN, id, true, "again"))
+                .isThrownBy(() -> workflows.steering().cancel(Configured.ANN, id, true, "again"))
                 .withMessageContaining("is being undone already");
         awaitEffect(id, Effect.Approval.class);
-        workflows.cancel(Configured.ANN, id, false, "enough");
+        workflows.steering().cancel(Configured.ANN, id, false, "enough");
         end(id, State.Status.CANCELLED);
     }
 
@@ -152,7 +153,7 @@ final class WaitingTest {
         String parent = begin("parent");
         await().until(() -> server.store.lastIndex() > before);
 
-        workflows.cancel(Configured.ANN, parent, false, "it has no end");
+        workflows.steering().cancel(Configured.ANN, parent, false, "it has no end");
 
         end(parent, State.Status.CANCELLED);
         end(parent + ".1", State.Status.CANCELLED);
@@ -189,6 +190,7 @@ final class WaitingTest {
             """);
 
         assertThat(workflows
+                        .starter()
                         .plan(Configured.ANN, "same", null, JsonNodeFactory.instance.objectNode())
                         .transactions())
                 .isEmpty();
@@ -210,7 +212,7 @@ final class WaitingTest {
         String id = begin("large");
         end(id, State.Status.FAILED);
 
-        workflows.cancel(Configured.ANN, id, true, "too large");
+        workflows.steering().cancel(Configured.ANN, id, true, "too large");
 
         end(id, State.Status.COMPENSATED);
         assertThat(server.get("/traffic-class[traffic-class-id=*]")).isEmpty();
@@ -237,13 +239,14 @@ final class WaitingTest {
                 });
         String id;
         try (Workflows first = server.engine(stopping)) {
-            id = first.start(Configured.ANN, "cut", null, JsonNodeFactory.instance.objectNode())
+            id = first.starter()
+                    .start(Configured.ANN, "cut", null, JsonNodeFactory.instance.objectNode())
                     .id();
             await().until(() -> server.store.lastIndex() > before);
         }
 
         try (Workflows second = server.engine(server.store)) {
-            second.cancel(Configured.ANN, id, true, "not wanted");
+            second.steering().cancel(Configured.ANN, id, true, "not wanted");
 
             end(id, State.Status.COMPENSATED);
             assertThat(server.get("/traffic-class[traffic-class-id=cut]").isNull())

@@ -35,6 +35,7 @@ public final class ChangeRequests {
     private final RequestStore requests;
     private final RequestAccess access;
     private final Filing filing;
+    private final ApprovalGate gate;
     private volatile Reviewers reviewers = _ -> Optional.empty();
 
     /** Who commits the requests of an author who does not. It is asked anew each time. */
@@ -53,6 +54,7 @@ public final class ChangeRequests {
         this.requests = new RequestStore(kernel, changeSets, author -> reviewers.of(author));
         this.access = new RequestAccess(kernel.authorizer(), requests, author -> reviewers.of(author));
         this.filing = new Filing(kernel, changeSets, requests);
+        this.gate = new ApprovalGate(kernel, requests, filing);
         changeSets
                 .submitted()
                 .share((principal, set) -> access.view(principal, requests.stored(set))
@@ -72,6 +74,10 @@ public final class ChangeRequests {
 
     public Filing filing() {
         return filing;
+    }
+
+    public ApprovalGate gate() {
+        return gate;
     }
 
     /** The ids of a principal's open requests, by the ids of their change sets. */

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param operations what a reviewer commits; none if the author does
  */
 public record Referral(
-        Filing filing,
+        ApprovalGate gate,
         Difference difference,
         SortedMap<String, Set<String>> rules,
         Map<TargetId, Set<String>> concerned,
@@ -61,8 +61,10 @@ public record Referral(
     @Override
     public FailureException carryOut(Command command) {
         return rules.isEmpty()
-                ? new Failure.Proposed(command.principal().subject(), filing.submit(command, operations)).asException()
-                : filing.refusal(command.principal(), command.comment(), this, false);
+                ? new Failure.Proposed(
+                                command.principal().subject(), gate.filing().submit(command, operations))
+                        .asException()
+                : gate.refusal(command.principal(), command.comment(), this, false);
     }
 
     /** What the author of a request is told in place of the change's result. */

@@ -26,18 +26,17 @@ import org.slf4j.LoggerFactory;
 /**
  * One system with the endpoints behind it, for every target that has something there. Thread-safe.
  *
- * <p>A change is accepted here as a whole or not at all. After a refusal, what was accepted of it is taken back at once; when an
- * endpoint was out of reach, the client has {@code settleTime} to repeat the request, which then finds the rest to do, before the
- * part is taken back. A check in the background asks what is held and sends what is missing or different.
+ * <p>A change is atomic. After a refusal, the accepted part is rolled back at once. If an endpoint was unreachable, the client has
+ * {@code settleTime} to repeat the request before that happens. A background check reads the system and repairs drift.
  *
  * <p>A system that converges in the background is only {@linkplain #assign assigned} its objects. The check then sends them, and nothing is
- * taken back.
+ * rolled back.
  */
 final class ManagedSystem implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ManagedSystem.class);
 
     private final URI address;
-    private final boolean isForgotten;
+
     private final Duration settleTime;
     private final Clock clock = Clock.systemUTC();
     private final SystemClient client;
@@ -46,17 +45,17 @@ final class ManagedSystem implements AutoCloseable {
     private final Endpoints endpoints;
     private final Fence fence;
     private final LeftBehind leftBehind;
+    private final SystemWriter writer;
+    private final Assignments assignments;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Map<TargetId, Unfinished> unfinished = new ConcurrentHashMap<>();
-    private final Map<TargetId, Assignment> assignments = new ConcurrentHashMap<>();
+
     private final Map<TargetId, Recovery> recoveries = new ConcurrentHashMap<>();
-    /** The targets with an assignment since the start. The ledger of another may be behind its configuration, so it is not repaired. */
-    private final Set<TargetId> assigned = ConcurrentHashMap.newKeySet();
 
     /** A change that an endpoint out of reach has not accepted yet. */
     private record Unfinished(Goal goal, Instant until) {}
 
-    /** @param isForgotten whether it may be left with what it holds when nobody needs it any more and it does not answer */
+    /** @param isForgotten whether its objects may be abandoned if it is no longer needed and does not answer */
     ManagedSystem(
             URI address,
             boolean isForgotten,
@@ -68,7 +67,7 @@ final class ManagedSystem implements AutoCloseable {
             Fence fence,
             Runnable wake) {
         this.address = address;
-        this.isForgotten = isForgotten;
+
         this.settleTime = settings.settleTime();
         this.client = client;
         this.ledgers = ledgers;
@@ -81,6 +80,8 @@ final class ManagedSystem implements AutoCloseable {
                 ledgers,
                 new Driver(address, client, ledgers, fence, settings.repeatAfter(), clock, portions),
                 hosts);
+        this.writer = new SystemWriter(address, isForgotten, client, ledgers, endpoints, leftBehind);
+        this.assignments = new Assignments(address, client, health);
     }
 
     /** Makes the system and what is behind it hold exactly these objects of a target. */
@@ -89,7 +90,7 @@ final class ManagedSystem implements AutoCloseable {
         Ledger ledger = ledgers.of(target);
         lock.lock();
         try {
-            boolean isTold = reach(target, ledger.goal(address, wanted, transaction));
+            boolean isTold = writer.reach(target, ledger.goal(address, wanted, transaction));
             unfinished.remove(target);
             if (isTold) {
                 health.changed(target, address, readiness(wanted));
@@ -99,7 +100,7 @@ final class ManagedSystem implements AutoCloseable {
         } catch (BackendRefusedException e) {
             unfinished.remove(target);
             health.changed(target, address, e);
-            takeBack(target);
+            writer.takeBack(target);
             throw e;
         } catch (BackendUnavailableException e) {
             unfinished.put(
@@ -115,35 +116,7 @@ final class ManagedSystem implements AutoCloseable {
 
     /** See {@link Ledger#noteWanted}. Does not wait for the lock. */
     void noteWanted(TargetId target, List<WantedObject> wanted, boolean isUndo) {
-        ledgers.of(target).noteWanted(address, SystemContent.having(wanted, client::movesInPlace), isUndo);
-    }
-
-    /** Gives the objects that move their new keys. Answers the same goal, with all in its scope that has made way. */
-    private Goal move(TargetId target, Goal goal) {
-        Moves moves = ledgers.of(target).moves(address, goal, client::movesInPlace);
-        if (!moves.to().isEmpty()) {
-            ledgers.move(target, moves);
-        }
-        return moves.displaced().isEmpty() ? goal : Goal.whole(goal.all(), goal.transaction());
-    }
-
-    /** Answers whether the system itself had to be told anything. */
-    private boolean reach(TargetId target, Goal wanted) throws BackendException {
-        Goal goal = move(target, wanted);
-        boolean isReleasing = ledgers.of(target).hasUndone(address);
-        boolean isTold = true;
-        if (goal.all().isEmpty()) {
-            clear(target, goal);
-        } else {
-            isTold = endpoints.drive(target, goal);
-        }
-        ledgers.of(target).settle(address, goal);
-        if (isReleasing) {
-            leftBehind.expire(target);
-        } else {
-            leftBehind.changed(target);
-        }
-        return isTold;
+        writer.noteWanted(target, wanted, isUndo);
     }
 
     /** Why the system is not in sync although it holds these objects; null if it is. */
@@ -176,52 +149,25 @@ final class ManagedSystem implements AutoCloseable {
             TargetId target, List<WantedObject> wanted, ChangeInfo change, @Nullable BackendRefusedException refusal) {
         noteWanted(target, wanted, change.isUndo());
         synchronized (assignments) {
-            Assignment before = assignments.get(target);
+            Assignment before = assignments.of(target).orElse(null);
             boolean isSame = before == null
                     ? holds(target, wanted)
                     : before.isTranslated() && before.wanted().equals(wanted);
             if (isSame && refusal == null && !recoveries.containsKey(target)) {
                 return false;
             }
-            var assignment = new Assignment(wanted, change.transaction(), refusal == null);
-            assignment.failed(refusal);
-            if (change.isUndo()) {
-                assignment.markAsUndo();
-            } else if (before != null) {
-                assignment.inheritUndo(before);
-            }
-            if (before != null && client.wantsEachTransaction(address)) {
-                assignment.follow(before);
-            }
-            assignments.put(target, assignment);
-            assigned.add(target);
-            if (refusal == null) {
-                health.pending(target, address);
-            } else {
-                health.changed(target, address, refusal);
-            }
+            assignments.put(target, wanted, change, refusal);
             return refusal == null;
         }
     }
 
     /** What the system has yet to get of a target. Does not wait for the lock. */
     Optional<Assignment> assignment(TargetId target) {
-        return Optional.ofNullable(assignments.get(target));
+        return assignments.of(target);
     }
 
-    /** Waits until the system holds what was assigned to it. False if it does not by the deadline. */
     boolean awaitAssignment(TargetId target, Instant deadline) {
-        synchronized (assignments) {
-            try {
-                while (assignments.containsKey(target) && clock.instant().isBefore(deadline)) {
-                    assignments.wait(Math.max(
-                            1, Duration.between(clock.instant(), deadline).toMillis()));
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-            return !assignments.containsKey(target);
-        }
+        return assignments.await(target, deadline);
     }
 
     /** Leaves it to the next check to {@link #recover}. */
@@ -229,8 +175,7 @@ final class ManagedSystem implements AutoCloseable {
         recoveries.put(target, recovery);
     }
 
-    /** Carries out an assignment. Its outcome is not reported if a newer one has come meanwhile. */
-    @SuppressWarnings("ReferenceEquality")
+    /** Carries out an assignment. */
     private void converge(TargetId target, Assignment assignment) {
         BackendException failure;
         boolean isReached = false;
@@ -241,9 +186,9 @@ final class ManagedSystem implements AutoCloseable {
                 recoveries.remove(target);
             }
             for (Assignment earlier : assignment.earlier()) {
-                reachEarlier(target, earlier);
+                writer.reachEarlier(target, earlier);
             }
-            if (!reach(target, assignment)) {
+            if (!writer.reach(target, assignment)) {
                 repair(target); // in sync needs evidence
             }
             isReached = true;
@@ -254,43 +199,7 @@ final class ManagedSystem implements AutoCloseable {
         } catch (BackendException e) {
             failure = e;
         }
-        synchronized (assignments) {
-            if (assignments.get(target) == assignment) {
-                if (isReached) {
-                    assignments.remove(target);
-                    assignments.notifyAll();
-                } else {
-                    assignment.failed(failure);
-                }
-                if (isReached && assignment.wanted().isEmpty()) {
-                    health.remove(target, address);
-                } else {
-                    health.changed(target, address, failure);
-                }
-            }
-        }
-    }
-
-    private boolean reach(TargetId target, Assignment assignment) throws BackendException {
-        assignment
-                .undoneTo()
-                .ifPresent(
-                        wanted -> { // the ledger may have got objects since it was assigned
-                            noteWanted(target, wanted, true);
-                            noteWanted(target, assignment.wanted(), false);
-                        });
-        boolean isTold = reach(target, ledgers.of(target).goal(address, assignment.wanted(), assignment.transaction()));
-        assignment.done();
-        return isTold;
-    }
-
-    /** What is refused of it and still wanted is refused again with the newest assignment. */
-    private void reachEarlier(TargetId target, Assignment earlier) throws BackendException {
-        try {
-            reach(target, earlier);
-        } catch (BackendRefusedException e) {
-            earlier.done();
-        }
+        assignments.finish(target, assignment, isReached, failure);
     }
 
     /** Whether a target may use this system. */
@@ -303,7 +212,7 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
-    /** Notes in the ledger what the system holds otherwise, so that it is sent again. */
+    /** Marks drifted objects in the ledger, so that they are sent again. */
     void compare(TargetId target) throws BackendException {
         lock.lock();
         try {
@@ -336,15 +245,13 @@ final class ManagedSystem implements AutoCloseable {
                 noteWanted(target, List.of(), true);
             }
             leftBehind.expire(target);
-            if (!assignments.containsKey(target)) {
-                health.checked(target, address, null);
-            }
+            assignments.checked(target, null);
         } catch (BackendException e) {
             health.changed(target, address, e);
             if (isNeeded) {
                 throw e;
             }
-            giveUp(target, e);
+            writer.giveUp(target, e);
             recovery.discard(ledgers.of(target));
         } finally {
             saveAndUnlock(ledgers.of(target));
@@ -353,7 +260,7 @@ final class ManagedSystem implements AutoCloseable {
 
     /** Whether a change of the target still waits for this system. Does not wait for the lock. */
     boolean isUnfinished(TargetId target) {
-        return unfinished.containsKey(target) || assignments.containsKey(target);
+        return unfinished.containsKey(target) || assignments.of(target).isPresent();
     }
 
     /** Leaves what the system holds of a target as it is, and forgets it. */
@@ -395,57 +302,16 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
-    /** The target needs the system no more. If it does not answer, only an operator knows whether it is gone for good. */
-    private void clear(TargetId target, Goal nothing) throws BackendException {
-        try {
-            endpoints.drive(target, nothing);
-        } catch (BackendException e) {
-            giveUp(target, e);
-        }
-    }
-
-    private void giveUp(TargetId target, BackendException e) throws BackendUnavailableException {
-        if (!isForgotten) {
-            throw forgettable(e);
-        }
-        ledgers.of(target).forget(address);
-        log.atWarn()
-                .addKeyValue("target", target)
-                .addKeyValue("system", address)
-                .addKeyValue("reason", e.reason())
-                .log("system forgotten, with what it may still hold");
-    }
-
-    private BackendUnavailableException forgettable(BackendException e) {
-        String reason =
-                e.reason() + "; nothing needs this system any more: if it is gone for good, name it in the adapter's"
-                        + " setting 'forget', or start an adapter in a process of its own with --forget " + address;
-        return e instanceof BackendUnavailableException silent && silent.isSilence()
-                ? new BackendUnavailableException(reason, e)
-                : new BackendUnavailableException(reason);
-    }
-
-    /** Goes back to the last change that was accepted; what cannot be taken back now, the check takes back later. */
-    private void takeBack(TargetId target) {
-        try {
-            endpoints.drive(target, settled(target));
-        } catch (BackendException e) {
-            log.atWarn()
-                    .addKeyValue("target", target)
-                    .addKeyValue("reason", e.reason())
-                    .log("part not taken back yet");
-        }
-    }
-
-    /** Compares what the system holds of each target, and repairs it. Answers whether all is in sync. */
+    /** Finds and repairs the drift of each target. Returns whether all is in sync. */
     boolean check() {
         boolean isInSync = true;
         for (TargetId target : targets()) {
             lock.lock(); // for each target anew: the lock is fair, so that a waiting change gets its turn in between
             try {
-                Assignment assignment = assignments.get(target);
+                Assignment assignment = assignments.of(target).orElse(null);
                 if (assignment == null) {
-                    isInSync &= (assigned.contains(target) || !client.convergesInBackground()) && check(target);
+                    // Until its first assignment, the ledger may be behind the configuration, so it is not repaired.
+                    isInSync &= (assignments.wasAssigned(target) || !client.convergesInBackground()) && check(target);
                 } else if (assignment.isTranslated()) {
                     converge(target, assignment);
                     isInSync = false; // the next check compares what the assignment did not touch
@@ -476,10 +342,8 @@ final class ManagedSystem implements AutoCloseable {
         if (isConcerned && failure == null) {
             askForAlarms(target);
         }
-        synchronized (assignments) {
-            if (isConcerned && !assignments.containsKey(target)) {
-                health.checked(target, address, failure);
-            }
+        if (isConcerned) {
+            assignments.checked(target, failure);
         }
         return failure == null && ledgers.of(target).gone(address).isEmpty();
     }
@@ -501,7 +365,7 @@ final class ManagedSystem implements AutoCloseable {
 
     /** The targets that have something here, are to have, or may still get something late. */
     Set<TargetId> targets() {
-        Set<TargetId> targets = new TreeSet<>(assignments.keySet());
+        Set<TargetId> targets = new TreeSet<>(assignments.targets());
         for (TargetId target : ledgers.targets()) {
             if (ledgers.of(target).isKnown(address)) {
                 targets.add(target);
@@ -519,7 +383,7 @@ final class ManagedSystem implements AutoCloseable {
     private void repair(TargetId target) throws BackendException {
         Goal goal = wanted(target);
         if (goal.all().isEmpty()) {
-            clear(target, goal);
+            writer.clear(target, goal);
         } else if (client.inspector().isPresent()) {
             endpoints.drive(target, goal); // drift is the server's to decide on
         } else {
@@ -534,18 +398,13 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
-    /** What the client asked for last, while it may come back for it; then what was accepted last. */
+    /** The unfinished change while the client may still repeat it; after that, the last accepted one. */
     private Goal wanted(TargetId target) {
         Unfinished change = unfinished.get(target);
         if (change != null && clock.instant().isBefore(change.until)) {
             return change.goal;
         }
         unfinished.remove(target);
-        return settled(target);
-    }
-
-    /** Objects that a change has moved get their keys back. */
-    private Goal settled(TargetId target) {
-        return move(target, Goal.whole(ledgers.of(target).settled(address), Optional.empty()));
+        return writer.settled(target);
     }
 }

@@ -54,17 +54,19 @@ public final class WorkflowInstanceResource {
 
     public void retry(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
-        answer(ctx, workflows.retry(principal, id(ctx)));
+        answer(ctx, workflows.steering().retry(principal, id(ctx)));
     }
 
     public void skip(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         answer(
                 ctx,
-                workflows.skip(
-                        principal,
-                        id(ctx),
-                        Body.of(ctx, Set.of("reason")).text("reason").orElse("")));
+                workflows
+                        .steering()
+                        .skip(
+                                principal,
+                                id(ctx),
+                                Body.of(ctx, Set.of("reason")).text("reason").orElse("")));
     }
 
     public void cancel(Context ctx, Principal principal) {
@@ -73,7 +75,9 @@ public final class WorkflowInstanceResource {
         boolean undo = body.truth("compensate").orElse(true);
         answer(
                 ctx,
-                workflows.cancel(principal, id(ctx), undo, body.text("reason").orElse("")));
+                workflows
+                        .steering()
+                        .cancel(principal, id(ctx), undo, body.text("reason").orElse("")));
     }
 
     public void decide(Context ctx, Principal principal) {
@@ -84,7 +88,12 @@ public final class WorkflowInstanceResource {
         RequestAudit.note(ctx, approved ? "approved" : "rejected");
         answer(
                 ctx,
-                workflows.decide(
-                        principal, id(ctx), approved, body.text("comment").orElse("")));
+                workflows
+                        .steering()
+                        .decide(
+                                principal,
+                                id(ctx),
+                                approved,
+                                body.text("comment").orElse("")));
     }
 }

@@ -13,6 +13,7 @@ import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.Steering;
 import dev.trimtab.workflow.runtime.Workflow;
 import dev.trimtab.workflow.runtime.Workflows;
 import io.javalin.http.Context;
@@ -61,14 +62,17 @@ public final class WorkflowResource {
         JsonNode input = ctx.bodyAsBytes().length == 0 ? Json.object() : Json.read(ctx.bodyAsBytes());
         if (query.truth("dry-run", false)) {
             RequestAudit.note(ctx, "dry run");
-            answer(ctx, WorkflowJson.plan(workflows.plan(principal, ctx.pathParam("name"), version, input)));
+            answer(ctx, WorkflowJson.plan(workflows.starter().plan(principal, ctx.pathParam("name"), version, input)));
             return;
         }
         String name = ctx.pathParam("name");
         String key = ctx.header("Idempotency-Key");
         Instance instance = key == null || key.isEmpty()
-                ? workflows.start(principal, name, version, input)
-                : workflows.startOnce(key, principal, name, version, input).orElseThrow(WorkflowResource::keyReused);
+                ? workflows.starter().start(principal, name, version, input)
+                : workflows
+                        .starter()
+                        .startOnce(key, principal, name, version, input)
+                        .orElseThrow(WorkflowResource::keyReused);
         RequestAudit.note(ctx, "instance " + instance.id());
         ctx.status(201).header("Location", "/api/v1/workflow-instances/" + instance.id());
         answer(ctx, WorkflowJson.summary(instance));
@@ -85,7 +89,7 @@ public final class WorkflowResource {
     public void cancelFailed(Context ctx, Principal principal) {
         Query.of(ctx, Set.of());
         String reason = Body.of(ctx, Set.of("reason")).text("reason").orElse("");
-        Workflows.Cancelled done = workflows.cancelFailed(principal, ctx.pathParam("name"), reason);
+        Steering.Cancelled done = workflows.steering().cancelFailed(principal, ctx.pathParam("name"), reason);
         answer(ctx, Json.object().put("cancelled", done.cancelled()).put("left", done.left()));
     }
 

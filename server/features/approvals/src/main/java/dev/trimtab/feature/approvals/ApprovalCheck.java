@@ -51,7 +51,7 @@ record ApprovalCheck(
         }
         return needed.isEmpty()
                 ? Verdict.ALLOW
-                : changeRequests.filing().admit(write, difference.sorted(write), needed, concerned);
+                : changeRequests.gate().admit(write, difference.sorted(write), needed, concerned);
     }
 
     @Override
@@ -60,7 +60,7 @@ record ApprovalCheck(
         section.in(targets).stream()
                 .filter(rule -> rule.concernsCall(call.target(), call.action()))
                 .forEach(rule -> needed.put(rule.name(), rule.groups()));
-        return needed.isEmpty() ? () -> {} : changeRequests.filing().admit(call, needed);
+        return needed.isEmpty() ? () -> {} : changeRequests.gate().admit(call, needed);
     }
 
     private static boolean isNear(Set<TargetId> named, List<ApprovalRule> rules) {

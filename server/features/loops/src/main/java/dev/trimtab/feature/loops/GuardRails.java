@@ -16,7 +16,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.reviews.changerequest.Filing;
+import dev.trimtab.reviews.changerequest.ApprovalGate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -36,19 +36,19 @@ final class GuardRails implements AdmissionCheck {
     private final SystemSection<SortedMap<String, Loop>> section;
     private final MarkStore marks;
     private final Targets targets;
-    private final Filing filing;
+    private final ApprovalGate gate;
     private final Refusals refusals;
 
     GuardRails(
             SystemSection<SortedMap<String, Loop>> section,
             MarkStore marks,
             Targets targets,
-            Filing filing,
+            ApprovalGate gate,
             Refusals refusals) {
         this.section = section;
         this.marks = marks;
         this.targets = targets;
-        this.filing = filing;
+        this.gate = gate;
         this.refusals = refusals;
     }
 
@@ -132,7 +132,7 @@ final class GuardRails implements AdmissionCheck {
             check(loop, target, changes, write).ifPresent(records::add);
         });
         return loop.mode() == Loop.Mode.PROPOSE
-                ? filing.refer(write, all.stream().map(LeafChange::operation).toList())
+                ? gate.refer(write, all.stream().map(LeafChange::operation).toList())
                 : new Verdict.Allow(records);
     }
 

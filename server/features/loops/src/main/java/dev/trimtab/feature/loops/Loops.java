@@ -70,7 +70,7 @@ public final class Loops {
         return List.of(
                 new LoopSettings(section),
                 new BackOffs(section, marks),
-                new GuardRails(section, marks, targets, requests.filing(), refusals));
+                new GuardRails(section, marks, targets, requests.gate(), refusals));
     }
 
     /** Removes what is kept of loops that are gone. */

@@ -53,8 +53,8 @@ public final class Rollouts {
      * @throws FailureException if the model would refuse the version on a cluster, or another rollout is under way
      */
     public Optional<Progress> start(Principal principal, Request request, @Nullable String key) {
-        workflows.requireStartable(principal, WORKFLOW);
-        if (key == null || !workflows.hasStarted(principal, key)) {
+        workflows.starter().requireStartable(principal, WORKFLOW);
+        if (key == null || !workflows.starter().hasStarted(principal, key)) {
             List<Progress> open = list(principal, request.target(), request.deployment()).stream()
                     .filter(earlier -> earlier.instance().ended() == null)
                     .toList();
@@ -67,13 +67,18 @@ public final class Rollouts {
                 }
             }
             validate(principal, request);
-            open.forEach(earlier -> workflows.cancel(
-                    principal, earlier.instance().id(), false, "a rollout of " + request.version() + " takes over"));
+            open.forEach(earlier -> workflows
+                    .steering()
+                    .cancel(
+                            principal,
+                            earlier.instance().id(),
+                            false,
+                            "a rollout of " + request.version() + " takes over"));
         }
         JsonNode input = Rollout.JSON.valueToTree(request);
         return (key == null
-                        ? Optional.of(workflows.start(principal, WORKFLOW, null, input))
-                        : workflows.startOnce(key, principal, WORKFLOW, null, input))
+                        ? Optional.of(workflows.starter().start(principal, WORKFLOW, null, input))
+                        : workflows.starter().startOnce(key, principal, WORKFLOW, null, input))
                 .map(Progress::new);
     }
 
@@ -81,9 +86,11 @@ public final class Rollouts {
     public Progress resume(Principal principal, Resumption from) {
         ObjectNode input = Rollout.JSON.valueToTree(
                 new Request(from.target(), from.deployment(), from.version(), from.downgrade()));
-        Instance started =
-                workflows.start(principal, WORKFLOW, null, input.set("resume", Rollout.JSON.valueToTree(from)));
-        return new Progress(from.paused() == null ? started : workflows.pause(principal, started.id(), from.paused()));
+        Instance started = workflows
+                .starter()
+                .start(principal, WORKFLOW, null, input.set("resume", Rollout.JSON.valueToTree(from)));
+        return new Progress(
+                from.paused() == null ? started : workflows.steering().pause(principal, started.id(), from.paused()));
     }
 
     /** Tries the version on all clusters at once, so that the last wave is not the first to be refused. */
@@ -141,18 +148,21 @@ public final class Rollouts {
 
     public Progress pause(Principal principal, String id, String reason) {
         require(principal, id);
-        return new Progress(workflows.pause(principal, id, reason));
+        return new Progress(workflows.steering().pause(principal, id, reason));
     }
 
     /** Ends a pause, or does the step again at which the rollout has failed. */
     public Progress resume(Principal principal, String id) {
         boolean hasFailed = require(principal, id).status() == Progress.Status.FAILED;
-        return new Progress(hasFailed ? workflows.retry(principal, id) : workflows.resume(principal, id));
+        return new Progress(
+                hasFailed
+                        ? workflows.steering().retry(principal, id)
+                        : workflows.steering().resume(principal, id));
     }
 
     /** A rollout that only waits for skipped clusters does not go back: it stops waiting. */
     public Progress abort(Principal principal, String id, boolean goBack, String reason) {
         boolean isFinished = require(principal, id).isFinished();
-        return new Progress(workflows.cancel(principal, id, goBack && !isFinished, reason));
+        return new Progress(workflows.steering().cancel(principal, id, goBack && !isFinished, reason));
     }
 }

@@ -184,7 +184,7 @@ final class CommitImport {
         } else if (asksForAll || held.equals(plan.writers())) {
             leftOut.addUnapproved(
                     plan.writers(),
-                    services.changeRequests().filing().requestWhole(command).orElse(required));
+                    services.changeRequests().gate().requestWhole(command).orElse(required));
         } else {
             together.addAll(plan.writers());
             leftOut.addUnapproved(held, required);

@@ -414,12 +414,12 @@ final class Latcher {
                             .put("target", leaf.target.value())
                             .put("path", leaf.at.path().toString())
                             .put("policy", leaf.policy.name());
-                    RepositoryController.putIfAny(
+                    RepositoryState.putIfAny(
                             entry, "observed", leaf.observed == null ? "" : leaf.observed.toPlainString());
-                    RepositoryController.putIfAny(
+                    RepositoryState.putIfAny(
                             entry, "latched", leaf.latched == null ? "" : leaf.latched.toPlainString());
-                    RepositoryController.putIfAny(entry, "proposal", leaf.branch);
-                    RepositoryController.putIfAny(entry, "alert", leaf.alert);
+                    RepositoryState.putIfAny(entry, "proposal", leaf.branch);
+                    RepositoryState.putIfAny(entry, "alert", leaf.alert);
                 });
     }
 }

@@ -1,0 +1,140 @@
+package dev.trimtab.adapter.kit.objects;
+
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends a target's objects to one system, and updates the ledger. The caller holds the system's lock and saves the ledger. */
+final class SystemWriter {
+    private static final Logger log = LoggerFactory.getLogger(ManagedSystem.class);
+
+    private final URI address;
+    private final boolean isForgotten;
+    private final SystemClient client;
+    private final Ledgers ledgers;
+    private final Endpoints endpoints;
+    private final LeftBehind leftBehind;
+
+    SystemWriter(
+            URI address,
+            boolean isForgotten,
+            SystemClient client,
+            Ledgers ledgers,
+            Endpoints endpoints,
+            LeftBehind leftBehind) {
+        this.address = address;
+        this.isForgotten = isForgotten;
+        this.client = client;
+        this.ledgers = ledgers;
+        this.endpoints = endpoints;
+        this.leftBehind = leftBehind;
+    }
+
+    /** See {@link Ledger#noteWanted}. Needs no lock. */
+    void noteWanted(TargetId target, List<WantedObject> wanted, boolean isUndo) {
+        ledgers.of(target).noteWanted(address, SystemContent.having(wanted, client::movesInPlace), isUndo);
+    }
+
+    /** Gives the objects that move their new keys. Returns the goal, widened to the objects that they displace. */
+    private Goal move(TargetId target, Goal goal) {
+        Moves moves = ledgers.of(target).moves(address, goal, client::movesInPlace);
+        if (!moves.to().isEmpty()) {
+            ledgers.move(target, moves);
+        }
+        return moves.displaced().isEmpty() ? goal : Goal.whole(goal.all(), goal.transaction());
+    }
+
+    /** Brings the system to a goal. Returns whether it was sent anything. */
+    boolean reach(TargetId target, Goal wanted) throws BackendException {
+        Goal goal = move(target, wanted);
+        boolean isReleasing = ledgers.of(target).hasUndone(address);
+        boolean isTold = true;
+        if (goal.all().isEmpty()) {
+            clear(target, goal);
+        } else {
+            isTold = endpoints.drive(target, goal);
+        }
+        ledgers.of(target).settle(address, goal);
+        if (isReleasing) {
+            leftBehind.expire(target);
+        } else {
+            leftBehind.changed(target);
+        }
+        return isTold;
+    }
+
+    boolean reach(TargetId target, Assignment assignment) throws BackendException {
+        assignment
+                .undoneTo()
+                .ifPresent(
+                        wanted -> { // the ledger may have got objects since it was assigned
+                            noteWanted(target, wanted, true);
+                            noteWanted(target, assignment.wanted(), false);
+                        });
+        boolean isTold = reach(target, ledgers.of(target).goal(address, assignment.wanted(), assignment.transaction()));
+        assignment.done();
+        return isTold;
+    }
+
+    /** Ignores a refusal: the newest assignment gets it again if the object is still wanted. */
+    void reachEarlier(TargetId target, Assignment earlier) throws BackendException {
+        try {
+            reach(target, earlier);
+        } catch (BackendRefusedException e) {
+            earlier.done();
+        }
+    }
+
+    /** The target needs the system no more. If it does not answer, only an operator knows whether it is gone for good. */
+    void clear(TargetId target, Goal nothing) throws BackendException {
+        try {
+            endpoints.drive(target, nothing);
+        } catch (BackendException e) {
+            giveUp(target, e);
+        }
+    }
+
+    void giveUp(TargetId target, BackendException e) throws BackendUnavailableException {
+        if (!isForgotten) {
+            throw forgettable(e);
+        }
+        ledgers.of(target).forget(address);
+        log.atWarn()
+                .addKeyValue("target", target)
+                .addKeyValue("system", address)
+                .addKeyValue("reason", e.reason())
+                .log("system forgotten, with what it may still hold");
+    }
+
+    private BackendUnavailableException forgettable(BackendException e) {
+        String reason =
+                e.reason() + "; nothing needs this system any more: if it is gone for good, name it in the adapter's"
+                        + " setting 'forget', or start an adapter in a process of its own with --forget " + address;
+        return e instanceof BackendUnavailableException silent && silent.isSilence()
+                ? new BackendUnavailableException(reason, e)
+                : new BackendUnavailableException(reason);
+    }
+
+    /** Rolls back to the last accepted change. If that fails, the next check retries it. */
+    void takeBack(TargetId target) {
+        try {
+            endpoints.drive(target, settled(target));
+        } catch (BackendException e) {
+            log.atWarn()
+                    .addKeyValue("target", target)
+                    .addKeyValue("reason", e.reason())
+                    .log("part not taken back yet");
+        }
+    }
+
+    /** Objects that a change has moved get their keys back. */
+    Goal settled(TargetId target) {
+        return move(target, Goal.whole(ledgers.of(target).settled(address), Optional.empty()));
+    }
+}

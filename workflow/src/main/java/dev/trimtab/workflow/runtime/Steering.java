@@ -1,0 +1,225 @@
+package dev.trimtab.workflow.runtime;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
+import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.Engine;
+import dev.trimtab.workflow.Problem;
+import dev.trimtab.workflow.State;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Retries, skips, pauses, cancels and approves instances for users. Thread-safe. */
+public final class Steering {
+    private static final int REASON_MAX = 1000;
+    /** Most instances that one request ends. */
+    private static final int CANCELLED_MAX = 1000;
+
+    private final WorkflowServices parts;
+    private final Workflows workflows;
+    private final WorkflowAccess access;
+    private final Runner runner;
+
+    Steering(WorkflowServices parts, Workflows workflows, WorkflowAccess access, Runner runner) {
+        this.parts = parts;
+        this.workflows = workflows;
+        this.access = access;
+        this.runner = runner;
+    }
+
+    /** Retries the step at which an instance has failed. */
+    public Instance retry(Principal principal, String id) {
+        return steer(principal, id, State.Status.FAILED, (engine, state, now) -> engine.retry(state, now));
+    }
+
+    /** Skips the step at which an instance has failed. */
+    public Instance skip(Principal principal, String id, String reason) {
+        String note = "skipped by " + principal.subject() + ": " + reason(reason);
+        return steer(principal, id, State.Status.FAILED, (engine, state, now) -> engine.skip(state, note, now));
+    }
+
+    /** Keeps an instance from taking another step until it is resumed. Its timeouts keep running. */
+    public Instance pause(Principal principal, String id, String reason) {
+        var pause = new Instance.Pause(
+                principal.subject(), reason(reason), parts.clock().instant());
+        access.requireSteering(principal, workflows.of(workflows.require(principal, id)));
+        return runner.pause(
+                id,
+                instance -> {
+                    if (instance.state().status() != State.Status.RUNNING || instance.pause() != null) {
+                        throw new Failure.FailedPrecondition("instance " + id
+                                        + (instance.pause() == null ? " is not running" : " is paused already"))
+                                .asException();
+                    }
+                },
+                pause);
+    }
+
+    /** Ends a pause. */
+    public Instance resume(Principal principal, String id) {
+        access.requireSteering(principal, workflows.of(workflows.require(principal, id)));
+        return runner.pause(
+                id,
+                instance -> {
+                    if (instance.pause() == null) {
+                        throw new Failure.FailedPrecondition("instance " + id + " is not paused").asException();
+                    }
+                },
+                null);
+    }
+
+    /**
+     * Ends an instance, and the one that it waits for.
+     *
+     * @param undo whether what it has changed is undone first
+     * @throws FailureException with {@code FailedPrecondition} if it is being undone already
+     */
+    public Instance cancel(Principal principal, String id, boolean undo, String reason) {
+        Problem problem = cancelled(principal, reason);
+        return steer(principal, id, null, (engine, state, now) -> {
+            if (undo && state.undoing()) {
+                throw new Failure.FailedPrecondition("instance " + id
+                                + " is being undone already; to leave the rest as it is, cancel it without undoing")
+                        .asException();
+            }
+            return cancel(id, problem, undo).of(engine, state, now);
+        });
+    }
+
+    private InstanceExecutor.Decision cancel(String id, Problem problem, boolean undo) {
+        return (engine, state, now) -> {
+            if (state.status().isEnd() || (undo && state.undoing())) {
+                return state;
+            }
+            State.Pending pending = state.pending();
+            if (pending != null && pending.made() && pending.effect() instanceof Effect.Child child && child.await()) {
+                String other = Instance.child(id, pending);
+                runner.steer(other, _ -> {}, cancel(other, problem, undo));
+            }
+            return engine.cancel(state, problem, undo, now);
+        };
+    }
+
+    /**
+     * The result of {@link #cancelFailed}.
+     *
+     * @param left how many are failed still
+     */
+    public record Cancelled(int cancelled, int left) {}
+
+    /** Ends the failed instances of a workflow, the oldest first and at most 1,000; what they have changed stays. */
+    public Cancelled cancelFailed(Principal principal, String name, String reason) {
+        if (workflows.all(principal).stream()
+                .noneMatch(workflow -> workflow.name().equals(name))) {
+            throw new Failure.NotFound("there is no workflow " + name).asException();
+        }
+        Problem problem = cancelled(principal, reason);
+        List<Instance> failed = workflows
+                .instances(
+                        principal,
+                        one -> one.workflow().equals(name) && one.state().status() == State.Status.FAILED)
+                .reversed();
+        failed.forEach(one -> access.requireSteering(principal, workflows.of(one)));
+        int cancelled = 0;
+        for (Instance one : failed.subList(0, Math.min(failed.size(), CANCELLED_MAX))) {
+            try {
+                steer(
+                        principal,
+                        one.id(),
+                        State.Status.FAILED,
+                        (engine, state, now) -> engine.cancel(state, problem, false, now));
+                cancelled++;
+            } catch (FailureException e) {
+                if (!(e.failure() instanceof Failure.FailedPrecondition)) { // somebody else has just decided about it
+                    throw e;
+                }
+            }
+        }
+        return new Cancelled(cancelled, failed.size() - cancelled);
+    }
+
+    private static Problem cancelled(Principal principal, String reason) {
+        return new Problem(
+                "about:blank", 499, "cancelled", "cancelled by " + principal.subject() + ": " + reason(reason));
+    }
+
+    private static String reason(String reason) {
+        if (reason.isBlank() || reason.length() > REASON_MAX) {
+            throw new Failure.Malformed(Path.ROOT, "say why in 'reason', in at most " + REASON_MAX + " characters")
+                    .asException();
+        }
+        return reason;
+    }
+
+    /** @param wanted null for any status but an end */
+    private Instance steer(
+            Principal principal, String id, State.@Nullable Status wanted, InstanceExecutor.Decision decision) {
+        access.requireSteering(principal, workflows.of(workflows.require(principal, id)));
+        return runner.steer(
+                id,
+                instance -> {
+                    State.Status status = instance.state().status();
+                    if (status.isEnd() || (wanted != null && status != wanted)) {
+                        throw new Failure.FailedPrecondition("instance " + id + " is "
+                                        + status.name().toLowerCase(Locale.ROOT)
+                                        + (wanted == null ? "" : ", not failed"))
+                                .asException();
+                    }
+                },
+                decision);
+    }
+
+    /**
+     * Answers an instance that waits for an approval; for members of the group that it asks.
+     *
+     * @param approved false to refuse, which is an error in the workflow
+     */
+    public Instance decide(Principal principal, String id, boolean approved, String comment) {
+        workflows.require(principal, id);
+        if (comment.length() > REASON_MAX) {
+            throw new Failure.Malformed(Path.ROOT, "a comment has at most " + REASON_MAX + " characters").asException();
+        }
+        String by = principal.subject();
+        return runner.steer(
+                id,
+                instance -> {
+                    Effect.Approval approval = instance.approval()
+                            .orElseThrow(() -> new Failure.FailedPrecondition(
+                                            "instance " + id + " does not wait for an approval")
+                                    .asException());
+                    if (!principal.groups().contains(approval.group())) {
+                        throw new Failure.Denied(by + " is not in group " + approval.group()).asException();
+                    }
+                    if (approved
+                            && approval.excludesRequester()
+                            && by.equals(instance.cause().requester())) {
+                        throw new Failure.Denied(by + " asked for this; another member of " + approval.group()
+                                        + " has to approve it")
+                                .asException();
+                    }
+                },
+                (engine, state, now) -> approved
+                        ? engine.answer(
+                                state,
+                                new Engine.Answer(
+                                        JsonNodeFactory.instance
+                                                .objectNode()
+                                                .put("by", by)
+                                                .put("comment", comment),
+                                        State.Result.DONE,
+                                        0,
+                                        "approved by " + by + (comment.isEmpty() ? "" : ": " + comment)),
+                                now)
+                        : engine.refuse(
+                                state,
+                                Problem.standard(
+                                        "authorization",
+                                        403,
+                                        "refused by " + by + (comment.isEmpty() ? "" : ": " + comment)),
+                                now));
+    }
+}
