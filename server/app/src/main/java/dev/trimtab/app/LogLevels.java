@@ -2,12 +2,13 @@ package dev.trimtab.app;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.model.TargetId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.slf4j.LoggerFactory;
 
@@ -20,7 +21,8 @@ final class LogLevels implements AutoCloseable {
     private boolean closed;
 
     LogLevels(Targets targets) {
-        var section = new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "logging", LogLevels::parse);
+        var section = new SystemSection<>(
+                targets.require(TargetId.SYSTEM).model(), "logging", Settings.class, LogLevels::levels);
         targets.onSnapshot(snapshot -> {
             if (snapshot.target().equals(TargetId.SYSTEM)) {
                 apply(section.in(snapshot.read(YangInstanceIdentifier.of()).orElse(null)));
@@ -29,15 +31,16 @@ final class LogLevels implements AutoCloseable {
         apply(section.in(targets));
     }
 
-    private static Map<String, Level> parse(JsonNode logging) {
+    record Settings(@Nullable String level, List<Logger> loggers) {}
+
+    record Logger(String name, String level) {}
+
+    private static Map<String, Level> levels(Settings logging) {
         Map<String, Level> levels = new HashMap<>();
-        if (logging.has("level")) {
-            levels.put(ALL, Level.toLevel(logging.path("level").asText()));
+        if (logging.level() != null) {
+            levels.put(ALL, Level.toLevel(logging.level()));
         }
-        logging.path("logger")
-                .forEach(logger -> levels.put(
-                        logger.path("name").asText(),
-                        Level.toLevel(logger.path("level").asText())));
+        logging.loggers().forEach(logger -> levels.put(logger.name(), Level.toLevel(logger.level())));
         return MovedLoggers.withPresentNames(levels);
     }
 

@@ -1,23 +1,20 @@
 package dev.trimtab.access.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.Suppliers;
 import dev.trimtab.access.policy.AccessRules.Binding;
 import dev.trimtab.access.policy.AccessRules.Permission;
+import dev.trimtab.core.feed.Setting;
+import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,24 +22,56 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Reads roles, bindings, loops and the labels of targets out of the server's own configuration, again when that has changed. Thread-safe. */
 final class AccessSettings {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(false, false, Content.CONFIG, 0);
-    private static final Path ROLES = Path.parse("/system/roles");
-    private static final Path BINDINGS = Path.parse("/system/bindings");
-    private static final Path LOOPS = Path.parse("/system/loops");
+
     private static final Path LABELS = Path.parse("/system/targets/target[name=*]/label[name=*]/value");
 
     private final Targets targets;
+    private final Supplier<Sections> sections;
     private volatile Read last = new Read(null, AccessRules.NONE);
 
     private record Read(@Nullable TargetSnapshot from, AccessRules rules) {}
 
+    record Selector(boolean allTargets, Set<String> targets, Set<String> labels) {}
+
+    record PermissionEntry(
+            List<String> actions,
+            List<String> allow,
+            List<String> deny,
+            @Setting(Setting.SELF) Selector selector) {}
+
+    record Role(String name, List<PermissionEntry> permissions) {}
+
+    record Roles(List<Role> roles) {}
+
+    record BindingEntry(
+            String name,
+            String role,
+            List<String> users,
+            List<String> groups,
+            @Setting(Setting.SELF) Selector selector) {}
+
+    record BindingEntries(List<BindingEntry> bindings) {}
+
+    record Loop(String name, List<String> targets) {}
+
+    record Loops(List<Loop> loops) {}
+
+    private record Sections(
+            SystemSection<Roles> roles, SystemSection<BindingEntries> bindings, SystemSection<Loops> loops) {}
+
     AccessSettings(Targets targets) {
         this.targets = targets;
+        this.sections = Suppliers.memoize(() -> new Sections(
+                SystemSection.of(targets, "roles", Roles.class),
+                SystemSection.of(targets, "bindings", BindingEntries.class),
+                SystemSection.of(targets, "loops", Loops.class)));
     }
 
     /** What is configured now: the same object as before while it is the same. */
@@ -65,50 +94,42 @@ final class AccessSettings {
         return same;
     }
 
-    private static AccessRules rules(VisibleTarget system) {
-        JsonNode roles = json(system, ROLES).path("role");
-        JsonNode bindings = json(system, BINDINGS).path("binding");
-        Map<String, List<String>> loops = new HashMap<>();
-        json(system, LOOPS)
-                .path("loop")
-                .forEach(loop -> loops.put(loop.path("name").asText(), texts(loop, "target")));
+    private AccessRules rules(VisibleTarget system) {
+        NormalizedNode root = system.view().snapshot().root();
+        List<Role> roles = sections.get().roles().in(root).roles();
+        List<BindingEntry> bindings = sections.get().bindings().in(root).bindings();
+        Map<String, List<String>> loops =
+                sections.get().loops().in(root).loops().stream().collect(Collectors.toMap(Loop::name, Loop::targets));
         if (roles.isEmpty() && bindings.isEmpty() && loops.isEmpty()) {
             return AccessRules.NONE;
         }
-        boolean usesLabels = roles.findValue("label") != null || bindings.findValue("label") != null;
-        Map<String, Set<String>> labelled = usesLabels ? labelled(system) : Map.of();
+        Supplier<Map<String, Set<String>>> labelled = Suppliers.memoize(() -> labelled(system));
         Map<String, List<Permission>> permissions = new HashMap<>();
-        for (JsonNode role : roles) {
-            List<Permission> all = new ArrayList<>();
-            role.path("permission").forEach(permission -> all.add(permission(permission, labelled)));
-            permissions.put(role.path("name").asText(), all);
+        for (Role role : roles) {
+            permissions.put(
+                    role.name(),
+                    role.permissions().stream()
+                            .map(one -> new Permission(
+                                    one.actions(), one.allow(), one.deny(), targets(one.selector(), labelled)))
+                            .toList());
         }
         Map<Binding, List<String>> users = new LinkedHashMap<>();
         Map<Binding, List<String>> groups = new LinkedHashMap<>();
-        for (JsonNode one : bindings) {
-            var binding =
-                    new Binding(one.path("name").asText(), one.path("role").asText(), targets(one, labelled));
-            users.put(binding, texts(one, "user"));
-            groups.put(binding, texts(one, "group"));
+        for (BindingEntry one : bindings) {
+            var binding = new Binding(one.name(), one.role(), targets(one.selector(), labelled));
+            users.put(binding, one.users());
+            groups.put(binding, one.groups());
         }
         return new AccessRules(permissions, AccessRules.by(users), AccessRules.by(groups), loops);
     }
 
-    private static Permission permission(JsonNode permission, Map<String, Set<String>> labelled) {
-        return new Permission(
-                texts(permission, "action"),
-                texts(permission, "allow"),
-                texts(permission, "deny"),
-                targets(permission, labelled));
-    }
-
     /** The targets that are named, and those that have one of the labels; empty for all targets. */
-    private static Optional<Set<String>> targets(JsonNode selector, Map<String, Set<String>> labelled) {
-        if (selector.has("all-targets")) {
+    private static Optional<Set<String>> targets(Selector selector, Supplier<Map<String, Set<String>>> labelled) {
+        if (selector.allTargets()) {
             return Optional.empty();
         }
-        Set<String> names = new HashSet<>(texts(selector, "target"));
-        texts(selector, "label").forEach(label -> names.addAll(labelled.getOrDefault(label, Set.of())));
+        Set<String> names = new HashSet<>(selector.targets());
+        selector.labels().forEach(label -> names.addAll(labelled.get().getOrDefault(label, Set.of())));
         return Optional.of(names);
     }
 
@@ -123,23 +144,5 @@ final class AccessSettings {
                     .add(target);
         }
         return labelled;
-    }
-
-    private static List<String> texts(JsonNode object, String member) {
-        List<String> texts = new ArrayList<>();
-        object.path(member).forEach(text -> texts.add(text.asText()));
-        return texts;
-    }
-
-    private static JsonNode json(VisibleTarget system, Path path) {
-        List<Match> found = system.find(path, Content.CONFIG, false);
-        if (found.isEmpty()) {
-            return JSON.createObjectNode();
-        }
-        try {
-            return JSON.readTree(system.json(found.getFirst(), CONFIGURED));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -22,6 +22,11 @@ import java.util.Optional;
  * constructor names the services that it uses. It may know a model, and knows no other feature.
  */
 public interface Feature extends RestExtension, AutoCloseable {
+    /** The containers below {@code /system} that it reads. A server without the feature refuses them. */
+    default List<String> settings() {
+        return List.of();
+    }
+
     /** Its rules on who may change what. They are in force before the first request. */
     default List<AdmissionCheck> checks() {
         return List.of();

@@ -29,7 +29,9 @@ public final class Features implements FeaturePorts, AutoCloseable {
         this.platform = new Platform(base, this);
         try {
             makers.forEach(maker -> add(parts.keep(maker.apply(platform))));
-            var checks = new ArrayList<>(List.of(platform.ownership().check()));
+            var checks = new ArrayList<>(List.of(
+                    new MissingFeatures(base.targets(), gather(Feature::settings)),
+                    platform.ownership().check()));
             checks.addAll(gather(Feature::checks));
             var stops = new ArrayList<>(List.of(Workflow.DISABLED));
             stops.addAll(gather(Feature::stops));

@@ -236,7 +236,7 @@ public final class World implements AutoCloseable {
     /** A container below {@code /system}. */
     public JsonNode system(String section) {
         TargetSnapshot system = snapshot(TargetId.SYSTEM);
-        return new SystemSection<>(system.model(), section, json -> json).in(system.root());
+        return SystemSection.of(system.model(), section, JsonNode.class).in(system.root());
     }
 
     public Claims claims(TargetSnapshot snapshot) {

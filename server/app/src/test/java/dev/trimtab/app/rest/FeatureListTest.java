@@ -2,12 +2,18 @@ package dev.trimtab.app.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.core.port.alarm.AlarmType;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class FeatureListTest {
@@ -30,5 +36,58 @@ class FeatureListTest {
             assertThat(rest.get("/api/v1/workflows").status()).isEqualTo(200);
             assertThat(rest.platform.instruments().metrics().scrape()).isNotEmpty();
         }
+    }
+
+    /** What a server with every feature has, and one without that feature lacks. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        ApprovalsFeature | approvals/rule/r   | {'target': ['probe'], 'approver-group': ['g']}     |                      |
+        LoopsFeature     | loops/loop/l       | {'target': ['probe'], 'rule': [{'name': 'r', 'path': '/door/config/open'}]} | /api/v1/loops        |
+        ServicesFeature  | services/service/s | {'template': 'x', 'role': 'r'}                     | /api/v1/services     | service-
+        GitOpsFeature    | git/repository/g   | {'url': 'https://git.invalid/a', 'target': ['probe']} | /api/v1/repositories | git-
+        TelemetryFeature | telemetry/scrape/s | {'model': 'probe', 'path': '/things/thing/name'}   | /api/v1/service-discovery | dial-
+        AlarmsFeature    | alarms/shelf/s     | {'alarm-type': ['backend-unreachable']}            | /api/v1/alarms       | backend-
+        RolloutsFeature  |                    |                                                    | /api/v1/rollouts     | rollout-
+        RocFeature       |                    |                                                    | /targets             |
+        """)
+    void serverWithoutAFeatureHasNoneOfItsSettingsRoutesAndAlarmTypes(
+            String feature, String setting, String value, String route, String alarmType, @TempDir Path folder) {
+        List<Function<Platform, Feature>> others = AllFeatures.of(folder).stream()
+                .<Function<Platform, Feature>>map(maker -> platform -> unless(feature, maker.apply(platform)))
+                .toList();
+
+        try (var with = AllFeatures.rest(folder.resolve("with"));
+                var without = new RestFixture(folder, others)) {
+            if (setting != null) {
+                String url = "/system/v1.0.x/system/system/" + setting + "?dry-run";
+                assertThat(with.put(url, value).text()).doesNotContain("built without");
+                RestFixture.Answer refusal = without.put(url, value);
+                assertThat(refusal.status()).isEqualTo(422);
+                assertThat(refusal.text()).contains("this server is built without the feature");
+            }
+            if (route != null) {
+                assertThat(with.get(route).status()).isEqualTo(200);
+                assertThat(without.get(route).status()).isEqualTo(404);
+            }
+            if (alarmType != null) {
+                assertThat(alarmTypes(with)).anyMatch(type -> type.startsWith(alarmType));
+                assertThat(alarmTypes(without)).noneMatch(type -> type.startsWith(alarmType));
+            }
+        }
+    }
+
+    private static Feature unless(String name, Feature feature) {
+        if (!feature.getClass().getSimpleName().equals(name)) {
+            return feature;
+        }
+        feature.close();
+        return new Feature() {};
+    }
+
+    private static List<String> alarmTypes(RestFixture rest) {
+        return rest.platform.features().alarms().stream()
+                .flatMap(source -> source.types().stream())
+                .map(AlarmType::name)
+                .toList();
     }
 }

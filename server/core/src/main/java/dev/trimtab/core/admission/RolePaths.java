@@ -1,7 +1,7 @@
 package dev.trimtab.core.admission;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.ImmutableMap;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.target.catalog.RolePermission;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -10,9 +10,9 @@ import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -20,47 +20,52 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 final class RolePaths {
     private RolePaths() {}
 
+    record Roles(List<Role> roles) {}
+
+    record Role(String name, List<Permission> permissions) {}
+
+    record Permission(
+            String name,
+            List<String> allow,
+            List<String> deny,
+            boolean allTargets,
+            Set<String> targets,
+            Set<String> labels) {}
+
+    record Targets(List<Target> targets) {}
+
+    record Target(String name, List<Label> labels) {}
+
+    record Label(String name, String value) {}
+
     static List<RulePaths> in(LoadedModel model, @Nullable NormalizedNode system) {
-        Supplier<JsonNode> targets =
-                Suppliers.memoize(() -> new SystemSection<>(model, "targets", json -> json).in(system));
+        Supplier<Targets> targets = Suppliers.memoize(
+                () -> SystemSection.of(model, "targets", Targets.class).in(system));
         List<RulePaths> rules = new ArrayList<>();
-        for (JsonNode role :
-                new SystemSection<>(model, "roles", json -> json).in(system).path("role")) {
-            String name = role.path("name").asText();
-            Path entry = Path.parse("/system/roles").child(new PathElement("role", Map.of("name", name)));
-            for (JsonNode permission : role.path("permission")) {
-                for (String effect : List.of("allow", "deny")) {
-                    rules.add(new RulePaths(
-                            "'" + effect + "' in permission "
-                                    + permission.path("name").asText() + " of role " + name,
-                            entry,
-                            texts(permission.path(effect))
-                                    .flatMap(text -> RolePermission.path(text).stream())
-                                    .collect(Collectors.toSet()),
-                            (target, _) -> isFor(permission, target.value(), targets)));
-                }
+        for (Role role :
+                SystemSection.of(model, "roles", Roles.class).in(system).roles()) {
+            Path entry = Path.parse("/system/roles").child(new PathElement("role", Map.of("name", role.name())));
+            for (Permission permission : role.permissions()) {
+                ImmutableMap.of("allow", permission.allow(), "deny", permission.deny())
+                        .forEach((effect, paths) -> rules.add(new RulePaths(
+                                "'" + effect + "' in permission " + permission.name() + " of role " + role.name(),
+                                entry,
+                                paths.stream()
+                                        .flatMap(text -> RolePermission.path(text).stream())
+                                        .collect(Collectors.toSet()),
+                                (target, _) -> isFor(permission, target.value(), targets))));
             }
         }
         return rules;
     }
 
-    private static boolean isFor(JsonNode permission, String target, Supplier<JsonNode> targets) {
-        return permission.has("all-targets")
-                || texts(permission.path("target")).anyMatch(target::equals)
-                || texts(permission.path("label"))
-                        .anyMatch(label -> labels(targets.get(), target).anyMatch(label::equals));
-    }
-
-    private static Stream<String> labels(JsonNode targets, String target) {
-        return targets.path("target")
-                .valueStream()
-                .filter(one -> one.path("name").asText().equals(target))
-                .flatMap(one -> one.path("label").valueStream())
-                .map(label ->
-                        label.path("name").asText() + "=" + label.path("value").asText());
-    }
-
-    private static Stream<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText);
+    private static boolean isFor(Permission permission, String target, Supplier<Targets> targets) {
+        return permission.allTargets()
+                || permission.targets().contains(target)
+                || (!permission.labels().isEmpty()
+                        && targets.get().targets().stream()
+                                .filter(one -> one.name().equals(target))
+                                .flatMap(one -> one.labels().stream())
+                                .anyMatch(label -> permission.labels().contains(label.name() + "=" + label.value())));
     }
 }

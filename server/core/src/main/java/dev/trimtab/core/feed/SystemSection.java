@@ -19,7 +19,13 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
-/** One container below {@code /system}, parsed again only when it has changed. Thread-safe. */
+/**
+ * One container below {@code /system}, bound to a record, and bound again only when it has changed. Thread-safe.
+ *
+ * <p>A component {@code minInterval} gets the node {@code min-interval}, and {@code rules} the list {@code rule}. It can be a string, an
+ * integer, a decimal, a boolean, a duration in seconds, an enum, a target, a {@code RulePattern}, another record, or a list or sorted set of
+ * these. An absent node gives its default, null if the component is nullable, and otherwise an empty value.
+ */
 public final class SystemSection<T> {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(false, true, Content.CONFIG, 0);
@@ -30,10 +36,19 @@ public final class SystemSection<T> {
 
     private record Parsed<T>(@Nullable NormalizedNode node, T value) {}
 
-    /** @param parser gets plain JSON with defaults; a missing node if nothing is configured */
-    public SystemSection(LoadedModel system, String name, Function<JsonNode, T> parser) {
+    public static <T> SystemSection<T> of(LoadedModel system, String name, Class<T> type) {
+        return new SystemSection<>(system, name, type, settings -> settings);
+    }
+
+    public static <T> SystemSection<T> of(Targets targets, String name, Class<T> type) {
+        return of(targets.require(TargetId.SYSTEM).model(), name, type);
+    }
+
+    /** @param derive makes what is kept from the record */
+    public <S> SystemSection(LoadedModel system, String name, Class<S> type, Function<S, T> derive) {
         this.place = PathResolver.resolve(system, Path.ROOT.child("system").child(name));
-        this.parser = parser;
+        this.parser =
+                SettingsBinder.of(place.schema(), type).andThen(type::cast).andThen(derive);
         this.last = new Parsed<>(null, parser.apply(MissingNode.getInstance()));
     }
 

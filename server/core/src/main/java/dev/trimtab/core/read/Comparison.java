@@ -1,34 +1,38 @@
 package dev.trimtab.core.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.feed.Binds;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.math.BigDecimal;
-import java.util.stream.Stream;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A condition on the value of a leaf, as the model {@code system} writes it: one of four leaves has the operand. */
 public record Comparison(Kind kind, String operand) {
     public enum Kind {
-        ABOVE("above", "is above"),
-        BELOW("below", "is below"),
-        EQUALS("equals", "is"),
-        DIFFERS("differs-from", "is not");
+        ABOVE("is above"),
+        BELOW("is below"),
+        EQUALS("is"),
+        DIFFERS("is not");
 
-        private final String leaf;
         private final String words;
 
-        Kind(String leaf, String words) {
-            this.leaf = leaf;
+        Kind(String words) {
             this.words = words;
         }
     }
 
-    /** From a list entry that has one of the leaves. */
-    public static Comparison parse(JsonNode entry) {
-        Kind kind = Stream.of(Kind.values())
-                .filter(one -> entry.has(one.leaf))
-                .findFirst()
-                .orElseThrow();
-        return new Comparison(kind, entry.path(kind.leaf).asText());
+    @Binds
+    static Comparison of(
+            @Nullable String above, @Nullable String below, @Nullable String equals, @Nullable String differsFrom) {
+        if (above != null) {
+            return new Comparison(Kind.ABOVE, above);
+        }
+        if (below != null) {
+            return new Comparison(Kind.BELOW, below);
+        }
+        return equals != null
+                ? new Comparison(Kind.EQUALS, equals)
+                : new Comparison(Kind.DIFFERS, Objects.requireNonNull(differsFrom));
     }
 
     public boolean needsNumbers() {

@@ -80,17 +80,17 @@ public final class AlarmsFeature implements Feature {
         this.kernel = kernel;
         this.sources = sources;
         section = AlarmSettings.section(targets);
-        Supplier<NetworkSettings> network = () -> settings().network();
+        Supplier<NetworkSettings> network = () -> configured().network();
         probes = new ProbeAlarms(targets, network, access, kernel.clock());
         routes = new Routes(
-                kernel, logins, changeRequests, workflows, () -> settings().routes());
+                kernel, logins, changeRequests, workflows, () -> configured().routes());
         own = List.of(
                 new BackendAlarms(targets, kernel.clock(), kernel.clock().instant()),
                 new EffectAlarms(targets, backends),
                 new ServerAlarms(kernel, supervisor, workflows, disk),
                 new NodeAlarms(cluster, kernel.clock()),
-                new RuleAlarms(targets, () -> settings().rules()),
-                new SettingsAlarms(targets, kernel.models(), this::settings),
+                new RuleAlarms(targets, () -> configured().rules()),
+                new SettingsAlarms(targets, kernel.models(), this::configured),
                 new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
                 probes,
@@ -98,7 +98,7 @@ public final class AlarmsFeature implements Feature {
                 routes);
     }
 
-    private AlarmSettings settings() {
+    private AlarmSettings configured() {
         return section.in(kernel.targets());
     }
 
@@ -106,8 +106,13 @@ public final class AlarmsFeature implements Feature {
         SortedMap<String, AlarmType> types = Sources.types(sources.get());
         var tree = new AlarmTree(kernel.targets(), kernel.clock());
         var list = new AlarmList(
-                kernel.store(), tree, types.values(), () -> settings().shelves());
+                kernel.store(), tree, types.values(), () -> configured().shelves());
         return new Running(types, list, new Sources(sources.get(), list, tree));
+    }
+
+    @Override
+    public List<String> settings() {
+        return List.of("alarms");
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.failure.Failure;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,19 +33,20 @@ public record ApprovalRule(
     private static final ObjectMapper JSON = new ObjectMapper();
 
     static SystemSection<List<ApprovalRule>> section(Targets targets) {
-        return new SystemSection<>(
-                targets.require(TargetId.SYSTEM).model(),
-                "approvals",
-                all -> all.path("rule").valueStream().map(ApprovalRule::parse).toList());
+        return new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "approvals", All.class, All::rules);
     }
 
-    private static ApprovalRule parse(JsonNode rule) {
+    record All(List<ApprovalRule> rules) {}
+
+    @Binds
+    static ApprovalRule of(
+            String name, boolean allTargets, Set<String> targets, Set<String> paths, Set<String> approverGroups) {
         return new ApprovalRule(
-                rule.path("name").asText(),
-                rule.has("all-targets"),
-                texts(rule.path("target")),
-                texts(rule.path("path")).stream().map(ApprovalRule::path).toList(),
-                texts(rule.path("approver-group")));
+                name,
+                allTargets,
+                targets,
+                paths.stream().map(ApprovalRule::path).toList(),
+                approverGroups);
     }
 
     private static Path path(String text) {
@@ -55,10 +55,6 @@ public record ApprovalRule(
         } catch (IllegalArgumentException e) {
             throw new Failure.Malformed(Path.ROOT, "'" + text + "' is no path: " + e.getMessage()).asException();
         }
-    }
-
-    private static Set<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Its place in {@code system}. */

@@ -78,6 +78,11 @@ public final class GitOpsFeature implements Feature {
     }
 
     @Override
+    public List<String> settings() {
+        return List.of("git");
+    }
+
+    @Override
     public List<AdmissionCheck> checks() {
         return gitOps.checks();
     }

@@ -1,25 +1,22 @@
 package dev.trimtab.feature.loops;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.feed.Setting;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of {@code /system/loops}.
@@ -34,37 +31,20 @@ public record Loop(
         Duration hold,
         List<Rule> rules,
         List<Stop> stops,
-        JsonNode configuration) {
+        Set<String> reviewers,
+        Set<String> reviewerGroups,
+        @Setting(Setting.SELF) JsonNode configuration) {
     public enum Mode {
         ACTIVE,
         PROPOSE,
         PAUSED
     }
 
-    /** By their names. */
-    static SortedMap<String, Loop> parseAll(JsonNode loops) {
-        SortedMap<String, Loop> all = new TreeMap<>();
-        loops.path("loop").valueStream().map(Loop::parse).forEach(loop -> all.put(loop.name(), loop));
-        return all;
-    }
-
-    private static Loop parse(JsonNode json) {
-        return new Loop(
-                json.path("name").asText(),
-                Mode.valueOf(json.path("mode").asText().toUpperCase(Locale.ROOT)),
-                texts(json, "target").map(TargetId::new).collect(Collectors.toUnmodifiableSet()),
-                Duration.ofSeconds(json.path("hold").asLong()),
-                json.path("rule").valueStream().map(Rule::parse).toList(),
-                json.path("stop").valueStream().map(Stop::parse).toList(),
-                json);
-    }
-
-    static Stream<String> texts(JsonNode json, String name) {
-        return json.path(name).valueStream().map(JsonNode::asText);
-    }
-
-    static @Nullable BigDecimal number(JsonNode json, String name) {
-        return json.has(name) ? new BigDecimal(json.path(name).asText()).stripTrailingZeros() : null;
+    /** {@code /system/loops}. */
+    record All(List<Loop> loops) {
+        SortedMap<String, Loop> byName() {
+            return new TreeMap<>(Maps.uniqueIndex(loops, Loop::name));
+        }
     }
 
     /** Its entry in the target {@code system}. */
@@ -75,8 +55,8 @@ public record Loop(
     /** A loop never reviews its own proposals. */
     boolean isReviewedBy(Principal principal) {
         return !principal.subject().equals(name)
-                && (texts(configuration, "reviewer").anyMatch(principal.subject()::equals)
-                        || texts(configuration, "reviewer-group").anyMatch(principal.groups()::contains));
+                && (reviewers.contains(principal.subject())
+                        || reviewerGroups.stream().anyMatch(principal.groups()::contains));
     }
 
     Optional<Rule> ruleOf(TargetId target, Path leaf) {

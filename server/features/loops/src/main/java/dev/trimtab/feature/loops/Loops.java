@@ -52,7 +52,8 @@ public final class Loops {
             ChangeSets changeSets,
             ChangeRequests requests,
             InstantSource clock) {
-        this.section = new SystemSection<>(targets.require(TargetId.SYSTEM).model(), "loops", Loop::parseAll);
+        this.section = new SystemSection<>(
+                targets.require(TargetId.SYSTEM).model(), "loops", Loop.All.class, Loop.All::byName);
         this.store = store;
         this.marks = new MarkStore(store);
         this.targets = targets;

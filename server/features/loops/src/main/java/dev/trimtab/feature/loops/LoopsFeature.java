@@ -29,6 +29,11 @@ public final class LoopsFeature implements Feature {
     }
 
     @Override
+    public List<String> settings() {
+        return List.of("loops");
+    }
+
+    @Override
     public List<AdmissionCheck> checks() {
         return loops.guard();
     }

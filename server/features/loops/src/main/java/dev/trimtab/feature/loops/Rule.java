@@ -1,7 +1,7 @@
 package dev.trimtab.feature.loops;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.read.LeafValues;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -15,22 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 record Rule(
         String name,
-        RulePattern leaves,
+        @Setting("path") RulePattern leaves,
         @Nullable BigDecimal min,
         @Nullable BigDecimal max,
         @Nullable BigDecimal maxStep,
         List<String> values,
         Duration minInterval) {
-    static Rule parse(JsonNode json) {
-        return new Rule(
-                json.path("name").asText(),
-                RulePattern.parse(json.path("path").asText()),
-                Loop.number(json, "min"),
-                Loop.number(json, "max"),
-                Loop.number(json, "max-step"),
-                Loop.texts(json, "value").toList(),
-                Duration.ofSeconds(json.path("min-interval").asLong()));
-    }
 
     boolean needsNumbers() {
         return min != null || max != null || maxStep != null;
@@ -52,10 +42,10 @@ record Rule(
         }
         var number = new BigDecimal(after);
         if (min != null && number.compareTo(min) < 0) {
-            throw loop.refusal("range", name, change.path() + " may not be below " + min.toPlainString());
+            throw loop.refusal("range", name, change.path() + " may not be below " + plain(min));
         }
         if (max != null && number.compareTo(max) > 0) {
-            throw loop.refusal("range", name, change.path() + " may not be above " + max.toPlainString());
+            throw loop.refusal("range", name, change.path() + " may not be above " + plain(max));
         }
         if (maxStep != null) {
             String before = change.before();
@@ -64,8 +54,12 @@ record Rule(
             }
             if (number.subtract(new BigDecimal(before)).abs().compareTo(maxStep) > 0) {
                 throw loop.refusal(
-                        "step", name, change.path() + " may change by at most " + maxStep.toPlainString() + " at once");
+                        "step", name, change.path() + " may change by at most " + plain(maxStep) + " at once");
             }
         }
+    }
+
+    private static String plain(BigDecimal number) {
+        return number.stripTrailingZeros().toPlainString();
     }
 }

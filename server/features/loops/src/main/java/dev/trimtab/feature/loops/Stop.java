@@ -1,7 +1,7 @@
 package dev.trimtab.feature.loops;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.Comparison;
@@ -19,17 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target where the leaves are; null for the target that the loop changes
  */
-record Stop(String name, @Nullable TargetId target, RulePattern leaves, Comparison comparison, boolean stopsIfMissing) {
-
-    static Stop parse(JsonNode json) {
-
-        return new Stop(
-                json.path("name").asText(),
-                json.has("target") ? new TargetId(json.path("target").asText()) : null,
-                RulePattern.parse(json.path("path").asText()),
-                Comparison.parse(json),
-                json.path("if-missing").asText().equals("stop"));
-    }
+record Stop(
+        String name,
+        @Nullable TargetId target,
+        @Setting("path") RulePattern leaves,
+        @Setting(Setting.SELF) Comparison comparison,
+        String ifMissing) {
 
     /** Refuses the change of a leaf while the condition is true. The value is not told: the loop may lack the right to read it. */
     void check(Loop loop, TargetId changed, Path leaf, Targets targets) {
@@ -41,7 +36,7 @@ record Stop(String name, @Nullable TargetId target, RulePattern leaves, Comparis
                         .map(found -> comparison.holds(schema, found.text()))
                         .toList())
                 .orElse(List.of());
-        if (verdicts.isEmpty() && stopsIfMissing) {
+        if (verdicts.isEmpty() && ifMissing.equals("stop")) {
             throw loop.refusal("stopped", name, "it is stopped while " + relevant + " has no value");
         }
         if (verdicts.contains(true)) {

@@ -47,6 +47,11 @@ public final class ServicesFeature implements Feature {
     }
 
     @Override
+    public List<String> settings() {
+        return List.of("services");
+    }
+
+    @Override
     public Optional<Renderer> renderer() {
         return Optional.of(renderer);
     }

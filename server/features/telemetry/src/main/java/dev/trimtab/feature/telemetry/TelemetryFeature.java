@@ -58,6 +58,11 @@ public final class TelemetryFeature implements Feature {
     }
 
     @Override
+    public List<String> settings() {
+        return List.of("telemetry");
+    }
+
+    @Override
     public List<AdmissionCheck> checks() {
         return List.of(dials.check(kernel.models()));
     }

@@ -1,8 +1,8 @@
 package dev.trimtab.feature.alarms.list;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.model.Path;
@@ -12,7 +12,6 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,12 +31,9 @@ public record Shelf(
 
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
-    public static Shelf parse(JsonNode json) {
-        return new Shelf(
-                json.path("name").asText(),
-                json.path("resource").valueStream().map(JsonNode::asText).toList(),
-                json.path("alarm-type").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
-                json.has("until") ? time(json.path("until").asText()) : null);
+    @Binds
+    static Shelf of(String name, List<String> resources, Set<String> alarmTypes, @Nullable String until) {
+        return new Shelf(name, resources, alarmTypes, until == null ? null : time(until));
     }
 
     /** The model's pattern also takes the 30th of February. */

@@ -48,7 +48,7 @@ final class Delivery {
     /** Sends what is due, unless it is too early after a failure or after the last news. */
     void round(Route route, Situation now, Opener opener) throws InterruptedException {
         List<Notice.Event> due = outbox.due(now, clock.instant(), route.collectFor());
-        boolean repeats = route.kind().equals("alertmanager") && System.nanoTime() - nextRepeat >= 0;
+        boolean repeats = route.destination() instanceof Route.Alertmanager && System.nanoTime() - nextRepeat >= 0;
         List<Notice.Event> repeated = repeats ? outbox.repeated(now) : List.of();
         if (System.nanoTime() - nextRound < 0 || (due.isEmpty() && repeated.isEmpty())) {
             return;

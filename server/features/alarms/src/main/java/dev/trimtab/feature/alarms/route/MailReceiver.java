@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.route;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import dev.trimtab.connections.Login;
 import dev.trimtab.core.port.alarm.Finding;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param settings the route's container {@code mail}
  */
-record MailReceiver(URI address, JsonNode settings, Login login, String portal) implements Receiver {
+record MailReceiver(URI address, Route.Mail settings, Login login, String portal) implements Receiver {
     private static final int SUBJECT_MAX = 150;
     private static final int TOLD_MAX = 100;
 
@@ -37,9 +36,9 @@ record MailReceiver(URI address, JsonNode settings, Login login, String portal) 
     public void send(List<Notice.Event> events) throws DeliveryException {
         try {
             var mail = new MimeMessage(Session.getInstance(properties()));
-            mail.setFrom(new InternetAddress(settings.path("from").asText(), true));
-            for (JsonNode to : settings.path("to")) {
-                mail.addRecipient(Message.RecipientType.TO, new InternetAddress(to.asText(), true));
+            mail.setFrom(new InternetAddress(settings.from(), true));
+            for (String to : settings.to()) {
+                mail.addRecipient(Message.RecipientType.TO, new InternetAddress(to, true));
             }
             String more = events.size() == 1 ? "" : " (and " + (events.size() - 1) + " more)";
             mail.setSubject("[Trimtab] " + Finding.printable(headline(events.getFirst()), SUBJECT_MAX) + more, "UTF-8");
@@ -61,10 +60,9 @@ record MailReceiver(URI address, JsonNode settings, Login login, String portal) 
     }
 
     private Properties properties() {
-        String security = settings.path("security").asText();
+        String security = settings.security();
         var properties = new Properties();
-        properties.put(
-                "mail.from", settings.path("from").asText()); // or the Message-ID names the server's user and host
+        properties.put("mail.from", settings.from()); // or the Message-ID names the server's user and host
         Map<String, Object> smtp = Map.of(
                 "host", address.getHost(),
                 "port", address.getPort(),

@@ -1,8 +1,9 @@
 package dev.trimtab.feature.alarms.route;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.target.AdapterAccess;
@@ -16,17 +17,16 @@ import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of {@code /system/alarms/route}.
  *
  * @param targets empty for all
- * @param kind {@code alertmanager}, {@code webhook} or {@code mail}
- * @param receiver the container of that name
+ *
  */
 public record Route(
         String name,
@@ -34,21 +34,32 @@ public record Route(
         Severity minSeverity,
         boolean approvals,
         Duration collectFor,
-        String kind,
-        JsonNode receiver) {
-    public static Route parse(JsonNode json) {
-        String kind = Stream.of("alertmanager", "webhook", "mail")
-                .filter(json::has)
-                .findFirst()
-                .orElseThrow();
-        return new Route(
-                json.path("name").asText(),
-                json.path("target").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
-                Severity.of(json.path("min-severity").asText()),
-                json.path("approvals").asBoolean(),
-                Duration.ofSeconds(json.path("wait").asLong()),
-                kind,
-                json.path(kind));
+        Destination destination) {
+    /** The settings of a receiver. */
+    public sealed interface Destination {
+        String credentials();
+    }
+
+    public record Alertmanager(String url, String credentials) implements Destination {}
+
+    public record Webhook(String url, String credentials) implements Destination {}
+
+    public record Mail(String server, int port, String security, String credentials, String from, List<String> to)
+            implements Destination {}
+
+    @Binds
+    static Route of(
+            String name,
+            Set<String> targets,
+            Severity minSeverity,
+            boolean approvals,
+            Duration wait,
+            @Nullable Alertmanager alertmanager,
+            @Nullable Webhook webhook,
+            @Nullable Mail mail) {
+        Destination destination =
+                alertmanager != null ? alertmanager : webhook != null ? webhook : Objects.requireNonNull(mail);
+        return new Route(name, targets, minSeverity, approvals, wait, destination);
     }
 
     public Path path() {
@@ -69,10 +80,11 @@ public record Route(
      * @throws DeliveryException if that is no address, or the allow-list lacks its host
      */
     public URI address(List<String> hosts) throws DeliveryException {
-        String text = kind.equals("mail")
-                ? "smtp://" + receiver.path("server").asText() + ":"
-                        + receiver.path("port").asInt()
-                : receiver.path("url").asText();
+        String text = switch (destination) {
+            case Alertmanager one -> one.url();
+            case Webhook one -> one.url();
+            case Mail mail -> "smtp://" + mail.server() + ":" + mail.port();
+        };
         try {
             var address = new URI(text);
             if (address.getHost() == null) {
@@ -90,11 +102,13 @@ public record Route(
         }
     }
 
-    /** Stands for who is told. Another receiver has been told nothing yet. */
+    /** The key of its outbox in the store. Another receiver starts with an empty one. */
     String audience() {
-        String who = kind + " " + receiver.path("url") + " "
-                + new TreeSet<>(
-                        receiver.path("to").valueStream().map(JsonNode::asText).toList());
+        String who = switch (destination) {
+            case Alertmanager one -> "alertmanager " + new TextNode(one.url()) + " []";
+            case Webhook one -> "webhook " + new TextNode(one.url()) + " []";
+            case Mail mail -> "mail  " + new TreeSet<>(mail.to());
+        };
         return name + "/" + Notice.digest(who);
     }
 }

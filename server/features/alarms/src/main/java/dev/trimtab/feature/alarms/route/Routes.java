@@ -137,13 +137,13 @@ public final class Routes implements AlarmSource, AutoCloseable {
 
     private Receiver receiver(Route route, Settings now) throws DeliveryException {
         URI address = route.address(now.hosts());
-        String credentials = route.receiver().path("credentials").asText();
-        if (route.kind().equals("webhook")) {
+        String credentials = route.destination().credentials();
+        if (route.destination() instanceof Route.Webhook) {
             return new WebhookReceiver(address, logins.named(credentials), now.portal(), clients, kernel.clock());
         }
         Login login = credentials.isEmpty() ? Login.ANONYMOUS : Login.of(logins.named(credentials));
-        return route.kind().equals("mail")
-                ? new MailReceiver(address, route.receiver(), login, now.portal())
+        return route.destination() instanceof Route.Mail mail
+                ? new MailReceiver(address, mail, login, now.portal())
                 : new AlertmanagerReceiver(address, login, now.portal(), clients, kernel.clock());
     }
 
@@ -190,7 +190,13 @@ public final class Routes implements AlarmSource, AutoCloseable {
         if (!error.isEmpty()) {
             throw new Failure.FailedPrecondition("the test was not delivered: " + error).asException();
         }
-        return "The " + (route.kind().equals("mail") ? "mail server" : route.kind()) + " has taken the test.";
+        return "The "
+                + switch (route.destination()) {
+                    case Route.Alertmanager _ -> "alertmanager";
+                    case Route.Webhook _ -> "webhook";
+                    case Route.Mail _ -> "mail server";
+                }
+                + " has taken the test.";
     }
 
     @Override

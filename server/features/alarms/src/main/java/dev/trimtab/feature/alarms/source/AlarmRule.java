@@ -1,7 +1,8 @@
 package dev.trimtab.feature.alarms.source;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Binds;
+import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.Comparison;
 import dev.trimtab.core.target.SystemModel;
@@ -12,9 +13,10 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of {@code /system/alarms/rule}.
@@ -33,19 +35,21 @@ public record AlarmRule(
         Duration duration,
         Severity severity,
         boolean keepsIfMissing) {
-    public static AlarmRule parse(JsonNode json) {
-        Comparison raises = Comparison.parse(json);
+    @Binds
+    static AlarmRule of(
+            String name,
+            String text,
+            String model,
+            Set<String> targets,
+            String path,
+            @Setting(Setting.SELF) Comparison raises,
+            @Nullable String clearAt,
+            Duration duration,
+            Severity severity,
+            String ifMissing) {
+        var lasts = new Comparison(raises.kind(), Objects.requireNonNullElse(clearAt, raises.operand()));
         return new AlarmRule(
-                json.path("name").asText(),
-                json.path("text").asText(),
-                json.path("model").asText(),
-                json.path("target").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
-                leaves(json.path("path").asText()),
-                raises,
-                new Comparison(raises.kind(), json.path("clear-at").asText(raises.operand())),
-                Duration.ofSeconds(json.path("duration").asLong()),
-                Severity.of(json.path("severity").asText()),
-                json.path("if-missing").asText().equals("keep"));
+                name, text, model, targets, leaves(path), raises, lasts, duration, severity, ifMissing.equals("keep"));
     }
 
     /** A text that is no path, such as one with a key twice, names no leaf. */

@@ -2,7 +2,6 @@ package dev.trimtab.feature.alarms.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Resource;
@@ -18,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class OutboxTest {
     private static final Instant NOW = Instant.parse("2026-12-27T10:00:00Z");
-    private static final Route ROUTE =
-            new Route("noc", Set.of(), Severity.MINOR, true, Duration.ZERO, "webhook", Json.object());
+    private static final Route ROUTE = new Route(
+            "noc", Set.of(), Severity.MINOR, true, Duration.ZERO, new Route.Webhook("https://noc.example.org", ""));
     private static final Alarm SITE = alarm("site-lost", null);
     private static final Alarm USER_PLANE = alarm("user-plane-down", null);
 

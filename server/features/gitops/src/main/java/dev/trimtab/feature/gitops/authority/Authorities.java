@@ -2,6 +2,7 @@ package dev.trimtab.feature.gitops.authority;
 
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
@@ -18,12 +19,12 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 /** The authority of each target, by the committed settings. Thread-safe. */
 public final class Authorities {
     private final Targets targets;
-    private final Repositories.Reader reader;
+    private final SystemSection<Repositories> settings;
     private final Ownership ownership;
 
     public Authorities(Targets targets, Models models, Ownership ownership) {
         this.targets = targets;
-        this.reader = new Repositories.Reader(models.system().model());
+        this.settings = SystemSection.of(models.system().model(), "git", Repositories.class);
         this.ownership = ownership;
     }
 
@@ -35,7 +36,7 @@ public final class Authorities {
 
     /** Those in any configuration of {@code system}. */
     public Repositories repositories(@Nullable NormalizedNode system) {
-        return reader.of(system);
+        return settings.in(system);
     }
 
     public Overrides overrides() {

@@ -2,13 +2,13 @@ package dev.trimtab.feature.gitops.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Binds;
+import dev.trimtab.core.feed.Setting;
 import dev.trimtab.model.TargetId;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,38 +33,47 @@ public record LatchPolicy(
     /** Where values are observed; a null target is that of the leaf. */
     public record Observed(@Nullable TargetId target, RulePattern place, boolean restoresWhenLost) {}
 
-    static LatchPolicy of(JsonNode json) {
-        Rounding.Steps steps = json.has("multiple")
-                ? new Rounding.Multiple(new BigDecimal(json.path("multiple").asText()))
-                : json.has("step")
-                        ? new Rounding.Listed(json.path("step")
-                                .valueStream()
-                                .map(step -> new BigDecimal(step.asText()))
-                                .collect(Collectors.toCollection(TreeSet::new)))
-                        : new Rounding.Magnitude();
+    /** The leaves that say how a value is rounded. */
+    record Steps(@Nullable BigDecimal multiple, Set<BigDecimal> steps, Rounding.Direction round) {
+        Rounding rounding() {
+            if (multiple != null) {
+                return new Rounding(new Rounding.Multiple(multiple), round);
+            }
+            return new Rounding(
+                    steps.isEmpty() ? new Rounding.Magnitude() : new Rounding.Listed(new TreeSet<>(steps)), round);
+        }
+    }
+
+    @Binds
+    static LatchPolicy of(
+            String name,
+            Set<String> targets,
+            RulePattern path,
+            @Nullable TargetId observedTarget,
+            @Nullable RulePattern observedPath,
+            boolean restoreWhenLost,
+            @Setting(Setting.SELF) Steps steps,
+            int hysteresis,
+            Duration holdTime,
+            Duration minInterval,
+            @Nullable BigDecimal minimum,
+            @Nullable BigDecimal maximum,
+            @Nullable BigDecimal maxJump,
+            String mode) {
+        Observed observed = observedPath == null ? null : new Observed(observedTarget, observedPath, restoreWhenLost);
         return new LatchPolicy(
-                json.path("name").asText(),
-                RepositorySettings.texts(json.path("target")),
-                RepositorySettings.place(json.path("path")),
-                json.has("observed-path")
-                        ? new Observed(
-                                json.has("observed-target")
-                                        ? new TargetId(
-                                                json.path("observed-target").asText())
-                                        : null,
-                                RepositorySettings.place(json.path("observed-path")),
-                                json.path("restore-when-lost").asBoolean())
-                        : null,
-                new Rounding(
-                        steps,
-                        Rounding.Direction.valueOf(json.path("round").asText().toUpperCase(Locale.ROOT))),
-                json.path("hysteresis").asInt(),
-                Duration.ofSeconds(json.path("hold-time").asLong()),
-                Duration.ofSeconds(json.path("min-interval").asLong()),
-                number(json.get("minimum")),
-                number(json.get("maximum")),
-                number(json.get("max-jump")),
-                json.path("mode").asText().equals("propose"));
+                name,
+                targets,
+                path,
+                observed,
+                steps.rounding(),
+                hysteresis,
+                holdTime,
+                minInterval,
+                minimum,
+                maximum,
+                maxJump,
+                mode.equals("propose"));
     }
 
     /** The number that a leaf has, also as text; null if it has none. */

@@ -1,66 +1,29 @@
 package dev.trimtab.feature.gitops.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.RulePattern;
-import dev.trimtab.engine.json.JsonWriter;
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.engine.schema.Content;
-import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.core.feed.Setting;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.feature.gitops.files.Values;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** All of {@code /system/git} at one moment. */
-public record Repositories(List<RepositorySettings> all) {
+public record Repositories(@Setting("repository") List<RepositorySettings> all) {
     public static final Path PATH = Path.parse("/system/git/repository");
-    private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(false, true, Content.CONFIG, 0);
 
-    /** Reads the settings, and remembers them while they are the same. Thread-safe. */
-    public static final class Reader {
-        private final Instance list;
-        private volatile Read last = new Read(null, new Repositories(List.of()));
-
-        private record Read(@Nullable NormalizedNode node, Repositories repositories) {}
-
-        public Reader(LoadedModel system) {
-            list = PathResolver.resolve(system, PATH);
-        }
-
-        /** Those in a configuration of {@code system}. */
-        @SuppressWarnings("ReferenceEquality") // trees share what did not change
-        public Repositories of(@Nullable NormalizedNode system) {
-            NormalizedNode node = system == null
-                    ? null
-                    : NormalizedNodes.findNode(system, list.id()).orElse(null);
-            Read read = last;
-            if (read.node() != node) {
-                JsonNode json = node == null
-                        ? Values.object()
-                        : Values.normal(
-                                list.schema(),
-                                Values.parse(JsonWriter.write(list.schema(), node, WITH_DEFAULTS, Visibility.ALL)));
-                read = new Read(
-                        node,
-                        new Repositories(
-                                json.valueStream().map(RepositorySettings::of).toList()));
-                last = read;
-            }
-            return read.repositories();
-        }
+    public Repositories {
+        all = all.stream()
+                .sorted(Comparator.comparing(RepositorySettings::name))
+                .toList();
     }
 
     public Optional<RepositorySettings> named(String name) {

@@ -1,17 +1,15 @@
 package dev.trimtab.feature.gitops.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.ownership.Owner;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.core.authz.RulePattern;
-import dev.trimtab.model.Path;
+import dev.trimtab.core.feed.Binds;
+import dev.trimtab.core.feed.Setting;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,63 +25,35 @@ public record RepositorySettings(
         String credentials,
         String pushCredentials,
         String webhookCredentials,
-        boolean hasAllTargets,
+        @Setting("all-targets") boolean hasAllTargets,
         Set<String> targets,
         Duration pollInterval,
         @Nullable Follow follow,
-        boolean writesBack,
-        List<Rule> rules,
-        List<LatchPolicy> latches) {
+        @Setting("write-back") boolean writesBack,
+        @Setting("authority") List<Rule> rules,
+        @Setting("latch") List<LatchPolicy> latches) {
+    public RepositorySettings {
+        pushCredentials = pushCredentials.isEmpty() ? credentials : pushCredentials;
+        rules = rules.stream().sorted(Comparator.comparing(Rule::name)).toList();
+        latches =
+                latches.stream().sorted(Comparator.comparing(LatchPolicy::name)).toList();
+    }
+
     /** How commits become transactions. */
-    public record Follow(String role, List<String> signingKeys, boolean proposes, Set<String> referredTargets) {}
+    public record Follow(String role, List<String> signingKeys, boolean proposes, Set<String> referredTargets) {
+        @Binds
+        static Follow of(String role, Set<String> signingKeys, String onWrite, Set<String> referredTargets) {
+            return new Follow(role, List.copyOf(signingKeys), onWrite.equals("propose"), referredTargets);
+        }
+    }
 
     /** An entry of {@code authority}; it is for all targets of the repository if it names none. */
-    public record Rule(String name, Set<String> targets, RulePattern place, Owner owner, boolean acceptsCommits) {}
-
-    static RepositorySettings of(JsonNode json) {
-        JsonNode follow = json.path("follow");
-        return new RepositorySettings(
-                json.path("name").asText(),
-                json.path("url").asText(),
-                json.path("branch").asText(),
-                json.path("folder").asText(),
-                json.path("credentials").asText(),
-                json.path("push-credentials").asText(json.path("credentials").asText()),
-                json.path("webhook-credentials").asText(),
-                json.has("all-targets"),
-                texts(json.path("target")),
-                Duration.ofSeconds(json.path("poll-interval").asLong()),
-                follow.isMissingNode()
-                        ? null
-                        : new Follow(
-                                follow.path("role").asText(),
-                                List.copyOf(texts(follow.path("signing-key"))),
-                                follow.path("on-write").asText().equals("propose"),
-                                texts(follow.path("referred-target"))),
-                json.has("write-back"),
-                json.path("authority")
-                        .valueStream()
-                        .map(RepositorySettings::rule)
-                        .toList(),
-                json.path("latch").valueStream().map(LatchPolicy::of).toList());
-    }
-
-    private static Rule rule(JsonNode json) {
-        return new Rule(
-                json.path("name").asText(),
-                texts(json.path("target")),
-                place(json.path("path")),
-                Owner.valueOf(json.path("owner").asText().toUpperCase(Locale.ROOT)),
-                json.path("accept-commits").asBoolean());
-    }
-
-    static Set<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    static RulePattern place(JsonNode text) {
-        return new RulePattern(Path.parse(text.asText()));
-    }
+    public record Rule(
+            String name,
+            Set<String> targets,
+            @Setting("path") RulePattern place,
+            Owner owner,
+            @Setting("accept-commits") boolean acceptsCommits) {}
 
     /** @throws IllegalArgumentException for what cannot work */
     GitSettings git(String login) {

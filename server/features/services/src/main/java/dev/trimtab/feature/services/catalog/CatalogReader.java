@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.catalog;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Maps;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -35,20 +35,22 @@ public final class CatalogReader {
     private final Cache<SortedMap<String, Definition>, Templates> templates =
             CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(KEPT).build();
 
+    record Definitions(List<Definition> services) {}
+
+    record TargetEntries(List<LabelledTarget.Entry> targets) {}
+
     public CatalogReader(LoadedModel system) {
         definitions = new SystemSection<>(
                 system,
                 "services",
-                json -> new TreeMap<>(json.path("service")
-                        .valueStream()
-                        .map(Definition::of)
-                        .collect(Collectors.toMap(Definition::name, definition -> definition))));
+                Definitions.class,
+                all -> new TreeMap<>(Maps.uniqueIndex(all.services(), Definition::name)));
         targets = new SystemSection<>(
                 system,
                 "targets",
-                json -> json.path("target")
-                        .valueStream()
-                        .flatMap(entry -> LabelledTarget.of(entry).stream())
+                TargetEntries.class,
+                all -> all.targets().stream()
+                        .flatMap(LabelledTarget.Entry::ifComplete)
                         .sorted(Comparator.comparing(LabelledTarget::id))
                         .toList());
     }

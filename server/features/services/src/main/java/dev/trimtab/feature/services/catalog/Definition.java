@@ -1,12 +1,10 @@
 package dev.trimtab.feature.services.catalog;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * An entry of {@code /system/services/service}.
@@ -15,19 +13,6 @@ import java.util.stream.Collectors;
  */
 public record Definition(
         String name, String template, String role, Set<String> sharedTargets, Set<String> sharedLabels) {
-
-    static Definition of(JsonNode json) {
-        return new Definition(
-                json.path("name").asText(),
-                json.path("template").asText(),
-                json.path("role").asText(),
-                texts(json.path("shared-target")),
-                texts(json.path("shared-label")));
-    }
-
-    private static Set<String> texts(JsonNode array) {
-        return array.valueStream().map(JsonNode::asText).collect(Collectors.toUnmodifiableSet());
-    }
 
     public Path entry() {
         return Path.parse("/system/services").child(new PathElement("service", Map.of("name", name)));

@@ -1,28 +1,27 @@
 package dev.trimtab.feature.services.catalog;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What services need to know of an entry of {@code /system/targets/target}. */
 public record LabelledTarget(TargetId id, ModelId model, Map<String, String> labels) {
 
-    /** Empty for an entry of a draft that does not name its model yet. */
-    static Optional<LabelledTarget> of(JsonNode json) {
-        if (!json.has("model") || !json.has("version")) {
-            return Optional.empty();
+    record Label(String name, String value) {}
+
+    /** As it is configured. An entry of a draft may not name its model yet. */
+    record Entry(TargetId name, String model, String version, List<Label> labels) {
+        Stream<LabelledTarget> ifComplete() {
+            return model.isEmpty() || version.isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(new LabelledTarget(
+                            name,
+                            new ModelId(model, version),
+                            labels.stream().collect(Collectors.toUnmodifiableMap(Label::name, Label::value))));
         }
-        return Optional.of(new LabelledTarget(
-                new TargetId(json.path("name").asText()),
-                new ModelId(json.path("model").asText(), json.path("version").asText()),
-                json.path("label")
-                        .valueStream()
-                        .collect(Collectors.toUnmodifiableMap(
-                                label -> label.path("name").asText(),
-                                label -> label.path("value").asText()))));
     }
 
     /** A target without the label is an enterprise of its own. */

@@ -3,6 +3,7 @@ package dev.trimtab.feature.telemetry.dial;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.engine.schema.SchemaNode;
 import java.math.BigDecimal;
@@ -20,15 +21,11 @@ import org.opendaylight.yangtools.yang.model.api.type.DecimalTypeDefinition;
  *
  * @param setting that it is drawn against; null for none
  */
-record Dial(LabelledLeaf leaf, String query, @Nullable RulePattern setting) {
+record Dial(
+        @Setting(Setting.SELF) LabelledLeaf leaf,
+        String query,
+        @Nullable RulePattern setting) {
     private static final String LABELS = "$labels";
-
-    static Dial parse(JsonNode json) {
-        return new Dial(
-                LabelledLeaf.parse(json),
-                json.path("query").asText(),
-                json.has("setting") ? RulePattern.parse(json.path("setting").asText()) : null);
-    }
 
     String name() {
         return leaf.name();

@@ -2,8 +2,8 @@ package dev.trimtab.feature.telemetry.dial;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.Content;
@@ -29,18 +29,13 @@ record LabelledLeaf(
     /** One instance of the leaf, whether it has a value or not. */
     record Labelled(Path path, Map<String, String> labels) {}
 
-    static LabelledLeaf parse(JsonNode json) {
-        SortedMap<String, RulePattern> labels = new TreeMap<>();
-        json.path("label")
-                .forEach(label -> labels.put(
-                        label.path("name").asText(),
-                        RulePattern.parse(label.path("from").asText())));
-        return new LabelledLeaf(
-                json.path("name").asText(),
-                json.path("model").asText(),
-                RulePattern.parse(json.path("path").asText()),
-                json.path("target-label").asText(),
-                labels);
+    record Label(String name, RulePattern from) {}
+
+    @Binds
+    static LabelledLeaf of(String name, String model, RulePattern path, String targetLabel, List<Label> labels) {
+        SortedMap<String, RulePattern> byName = new TreeMap<>();
+        labels.forEach(label -> byName.put(label.name(), label.from()));
+        return new LabelledLeaf(name, model, path, targetLabel, byName);
     }
 
     /** The leaf in a target's model; empty if this is not about the target. */

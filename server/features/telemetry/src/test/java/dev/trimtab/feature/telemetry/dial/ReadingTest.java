@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.core.authz.RulePattern;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -18,8 +20,8 @@ class ReadingTest {
 
     @Test
     void duplicateSeriesFailOnlyTheirInstance() throws Exception {
-        Dial dial = Dial.parse(
-                json("{'name': 'load', 'model': 'm', 'path': '/load', 'query': 'load', 'target-label': 'enterprise'}"));
+        Dial dial = new Dial(
+                LabelledLeaf.of("load", "m", RulePattern.parse("/load"), "enterprise", List.of()), "load", null);
         JsonNode series = json("""
                 [{'metric': {'enterprise': 'north'}, 'value': [1, '5']},
                  {'metric': {'enterprise': 'south'}, 'value': [1, '5']},

@@ -1,0 +1,128 @@
+package dev.trimtab.core.feed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.base.CaseFormat;
+import com.google.common.base.Throwables;
+import com.google.common.primitives.Primitives;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.TargetId;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Binds the JSON of a node to a Java type. A name that the model lacks fails when the binding is made, and not when a value is read. */
+final class SettingsBinder {
+    private static final Map<Class<?>, Binding> SCALARS = Map.of(
+            JsonNode.class, json -> json,
+            String.class, JsonNode::asText,
+            Integer.class, JsonNode::asInt,
+            BigDecimal.class, json -> new BigDecimal(json.asText()),
+            TargetId.class, json -> new TargetId(json.asText()),
+            RulePattern.class, json -> RulePattern.parse(json.asText()));
+
+    interface Binding extends Function<JsonNode, Object> {}
+
+    private SettingsBinder() {}
+
+    static Binding of(SchemaNode node, Type type) {
+        if (type instanceof ParameterizedType many) {
+            Binding entry = of(node, many.getActualTypeArguments()[0]);
+            return many.getRawType().equals(Set.class)
+                    ? json -> Collections.unmodifiableSet(
+                            new TreeSet<>(json.valueStream().map(entry).toList()))
+                    : json -> json.valueStream().map(entry).toList();
+        }
+        Class<?> wanted = Primitives.wrap((Class<?>) type);
+        if (wanted == Boolean.class) {
+            return json ->
+                    json.asBoolean() || json.isContainerNode(); // a presence container, or the [null] of an empty leaf
+        }
+        if (wanted == Duration.class) {
+            if (!node.type().definition().getUnits().orElse("").equals("seconds")) {
+                throw new IllegalStateException(node.path() + " is not in seconds");
+            }
+            return json -> Duration.ofSeconds(json.asLong());
+        }
+        if (wanted.isEnum()) {
+            return json -> Stream.of(wanted.getEnumConstants())
+                    .filter(one -> ((Enum<?>) one).name().equals(json.asText().toUpperCase(Locale.ROOT)))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        return Objects.requireNonNullElseGet(SCALARS.get(wanted), () -> ofRecord(node, wanted));
+    }
+
+    private static Binding ofRecord(SchemaNode node, Class<?> type) {
+        Executable maker = Stream.<Executable>of(type.getDeclaredMethods())
+                .filter(method -> method.isAnnotationPresent(Binds.class))
+                .findFirst()
+                .orElseGet(() -> canonicalConstructor(type));
+        maker.setAccessible(true);
+        List<Function<JsonNode, @Nullable Object>> parameters = Stream.of(maker.getParameters())
+                .map(one -> ofParameter(node, one))
+                .toList();
+        return json -> {
+            Object[] values = parameters.stream().map(one -> one.apply(json)).toArray();
+            try {
+                return maker instanceof Method method
+                        ? method.invoke(null, values)
+                        : ((Constructor<?>) maker).newInstance(values);
+            } catch (ReflectiveOperationException e) {
+                Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
+                throw new IllegalStateException(e);
+            }
+        };
+    }
+
+    private static Executable canonicalConstructor(Class<?> type) {
+        try {
+            return type.getDeclaredConstructor(Stream.of(type.getRecordComponents())
+                    .map(RecordComponent::getType)
+                    .toArray(Class<?>[]::new));
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Function<JsonNode, @Nullable Object> ofParameter(SchemaNode parent, Parameter parameter) {
+        Setting named = parameter.getAnnotation(Setting.class);
+        String name =
+                named != null ? named.value() : CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_HYPHEN, parameter.getName());
+        if (name.equals(Setting.SELF)) {
+            return of(parent, parameter.getParameterizedType())::apply;
+        }
+        SchemaNode node = parent.child(parent.child(name) == null ? name.replaceFirst("s$", "") : name);
+        if (node == null) {
+            throw new IllegalStateException(
+                    parameter.getDeclaringExecutable() + ": " + parent.path() + " has no node " + name);
+        }
+        Binding binding = of(node, parameter.getParameterizedType());
+        boolean isNullable = parameter.getAnnotatedType().isAnnotationPresent(Nullable.class);
+        return json -> {
+            JsonNode value = json.isMissingNode()
+                            && node.kind() == SchemaNode.Kind.LEAF
+                            && !node.defaults().isEmpty()
+                    ? new TextNode(node.defaults().getFirst())
+                    : json.path(node.name());
+            return isNullable && value.isMissingNode() ? null : binding.apply(value);
+        };
+    }
+}
