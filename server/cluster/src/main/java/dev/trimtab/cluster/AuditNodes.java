@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets the audit log ask the other members, and answers theirs. Thread-safe. */
+/** Sends the audit log's requests to the other members, and answers theirs. Thread-safe. */
 public record AuditNodes(ClusterView view, Routing routing, NodeClient client) implements AuditPeers {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -56,7 +56,7 @@ public record AuditNodes(ClusterView view, Routing routing, NodeClient client) i
                 .toList();
     }
 
-    /** What this node offers, if it is the member that was asked. Another one may have had its address. */
+    /** The files that this node offers, if it is the member that was asked. Another one may have had its address. */
     static AuditOffer offer(NodeCommand.OfferAudit command, NodeStatus self, Path folder) throws IOException {
         if (!self.name().equals(command.member())) {
             throw new ClusterException("node " + self.address() + " is not member " + command.member());

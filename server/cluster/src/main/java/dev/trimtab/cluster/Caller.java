@@ -11,7 +11,7 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Who has sent a command with a certificate of the cluster.
+ * The sender of a command, by its certificate of the cluster.
  *
  * @param subject of the certificate
  * @param via the member that passed the command on, and on whose word subject and address rest; empty if none did

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the leader does to its cluster: it adds and removes members, and hands over. Thread-safe; one change at a time. */
+/** The leader's commands: add a member, remove one, and transfer the leadership. Thread-safe; one change at a time. */
 final class LeaderCommands {
     private static final Logger log = LoggerFactory.getLogger(LeaderCommands.class);
     private static final int MEMBERS_MAX = 7;

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node does by itself from time to time, whatever its role. */
+/** The periodic work of a node in any role. */
 final class Maintenance {
     private static final Logger log = LoggerFactory.getLogger(Maintenance.class);
 

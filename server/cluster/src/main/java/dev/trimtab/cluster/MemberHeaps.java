@@ -20,7 +20,7 @@ public final class MemberHeaps {
     private final LongConsumer smallest;
 
     /**
-     * Tells the smallest one at once, as it is stored.
+     * The smallest heap, read from the store without blocking.
      *
      * @param members as {@link ClusterView#heaps} gives them
      */

@@ -33,7 +33,7 @@ import javax.net.ssl.SSLException;
 
 /** Sends commands to nodes, with mutual TLS. Thread-safe. */
 public final class NodeClient implements AutoCloseable {
-    /** How commands, answers and statuses are written. What a newer release adds is ignored. */
+    /** The JSON mapper for commands, answers and statuses. What a newer release adds is ignored. */
     public static final ObjectMapper JSON = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

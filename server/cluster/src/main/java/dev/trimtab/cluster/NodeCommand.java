@@ -7,7 +7,7 @@ import dev.trimtab.access.audit.AuditOffer;
 import java.util.List;
 
 /**
- * What an operator or another node asks of a node. Nodes of two releases exchange these as JSON, so commands and fields are only added.
+ * A command to a node, from an operator or another node. Nodes of two releases exchange these as JSON, so commands and fields are only added.
  *
  * <p>Whoever has a certificate of the cluster may send all of them.
  */
@@ -52,7 +52,7 @@ public sealed interface NodeCommand {
     /** Answered with an {@link AuditOffer.Piece}. */
     record ReadAudit(AuditOffer.Place place) implements NodeCommand {}
 
-    /** What only the leader does. Another member passes it on. */
+    /** A command for the leader. Another member passes it on. */
     sealed interface ForLeader extends NodeCommand {}
 
     /**

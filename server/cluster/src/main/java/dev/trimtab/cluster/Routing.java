@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-/** Where this node's requests go now: to its own services, to the leader, or nowhere yet. Thread-safe. */
+/** The destination of this node's requests: its own services, the leader, or none yet. Thread-safe. */
 public final class Routing {
     private final Duration waitMax;
 
@@ -15,7 +15,7 @@ public final class Routing {
     private volatile Route route = new None();
     private volatile boolean isReady;
 
-    /** Where requests go. */
+    /** A destination of requests. */
     public sealed interface Route {}
 
     /** This node leads, and its services run. */

@@ -4,7 +4,7 @@ import dev.trimtab.instruments.trace.OtlpSettings;
 import java.util.Optional;
 
 /**
- * What a process tells of itself.
+ * The settings for metrics, traces and logs.
  *
  * @param metricsAddress of the port for metrics; {@code metrics-address}, default 127.0.0.1
  * @param metricsPort where metrics are served without a token; {@code metrics-port}, default 0 for nowhere

@@ -115,7 +115,7 @@ public final class AuditCopier {
         return AuditOffer.copies(audit).stream().anyMatch(copy -> copy.node().equals(peer.name()) && copy.millis() > 0);
     }
 
-    /** What was copied; empty if the member does not answer. A fault of this node's disk is thrown. */
+    /** The copied range; empty if the member does not answer. A fault of this node's disk is thrown. */
     private Optional<AuditOffer> copyFrom(Peer peer, boolean isRecent) {
         try {
             AuditOffer offer = peer.offer(isRecent);

@@ -148,12 +148,12 @@ public final class AuditLog implements Audit, AutoCloseable {
         }
     }
 
-    /** Says that this node is a member of a cluster, whose other logs are searched too. Called before {@link #lead}. */
+    /** Makes searches include the logs of the cluster's other members. Called before {@link #lead}. */
     public void shareThrough(AuditCopier ofCluster) {
         copier = ofCluster;
     }
 
-    /** Says that this node writes the events from now on. Called once, after {@link #follow} and before anything is committed. */
+    /** Makes this node the writer of events. Called once, after {@link #follow} and before anything is committed. */
     public void lead(String node, long term) throws IOException {
         ConfigStore transactions = Objects.requireNonNull(store);
         var begun = new Turn(node, term, clock.instant(), transactions.lastIndex(), transactions);

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class AuditMerge {
     private AuditMerge() {}
 
-    /** What one node has found. */
+    /** One node's search result. */
     public record Part(String node, boolean hasAnswered, List<JsonNode> events) {
         public Part {
             events = List.copyOf(events);

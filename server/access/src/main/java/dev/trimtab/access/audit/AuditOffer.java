@@ -50,7 +50,7 @@ public record AuditOffer(boolean leading, List<Log> logs) {
     @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
     public record Piece(byte[] bytes) {}
 
-    /** Which bytes are wanted: those from {@code offset} on, but at most {@value #PIECE_BYTES_MAX}. */
+    /** A byte range: from {@code offset} on, at most {@value #PIECE_BYTES_MAX}. */
     public record Place(String log, long first, long offset) {
         /** Reads them from the folder of an audit log. */
         public Piece read(Path audit) throws IOException {
@@ -66,7 +66,7 @@ public record AuditOffer(boolean leading, List<Log> logs) {
     }
 
     /**
-     * What the folder of an audit log has.
+     * Lists the files of an audit log's folder.
      *
      * @param node the name of this node
      * @param isRecent whether only the newest files of its own log are wanted

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** The members of a cluster, as the audit log asks them. Thread-safe. */
 public interface AuditPeers {
-    /** What each of the other members finds in its own log. */
+    /** Searches the log of each other member. */
     List<AuditMerge.Part> search(AuditFilter filter);
 
     /** The other members; none while this node is in no cluster. */

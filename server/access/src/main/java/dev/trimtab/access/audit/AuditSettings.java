@@ -1,7 +1,7 @@
 package dev.trimtab.access.audit;
 
 /**
- * How much of the audit record is kept.
+ * The retention of the audit log.
  *
  * @param days how long; {@code audit-days}, default 365
  * @param bytes how much, without the refusals; {@code audit-mebibytes}, default 1,024 MiB

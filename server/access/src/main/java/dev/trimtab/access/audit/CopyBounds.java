@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Says which copies of other nodes' files are kept: the newest, for as long as the node's own, and together as much as those with their refusals. */
+/** The retention of copied files: the newest are kept as long as the node's own, and take at most as much space as those with their refusals. */
 record CopyBounds(Path audit, AuditSettings settings, InstantSource clock) {
     /** The files that are kept, of those that are here and those that are offered. */
     Set<Path> wanted(List<AuditOffer.Log> offered) throws IOException {

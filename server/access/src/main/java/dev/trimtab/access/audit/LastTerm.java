@@ -14,7 +14,7 @@ record LastTerm(Path folder) {
         NodeLog.replace(file(), term + " leading");
     }
 
-    /** Says that all its events are in the files. */
+    /** Marks its events as completely written. */
     void end() throws IOException {
         Matcher text = TEXT.matcher(NodeLog.read(file()));
         if (text.matches() && text.group(2) != null) {
@@ -26,7 +26,7 @@ record LastTerm(Path folder) {
         return NodeLog.read(file()).endsWith("leading");
     }
 
-    /** How far the files are whole now. */
+    /** The point up to which the files are complete. */
     NodeLog.Reach reach(String node, Instant now) throws IOException {
         Matcher text = TEXT.matcher(NodeLog.read(file()));
         long ended = text.matches() ? Long.parseLong(text.group(1)) - (text.group(2) == null ? 0 : 1) : 0;

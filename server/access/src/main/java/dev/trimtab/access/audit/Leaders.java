@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which node has written the audit log when. It is a record of the store, so it is known of a node that is lost. Thread-safe. */
+/** The periods in which each node wrote the audit log. It is a record of the store, so it is known of a node that is lost. Thread-safe. */
 final class Leaders {
     private static final int KEPT = 1000;
 

@@ -27,7 +27,7 @@ record NodeLog(String id, Path folder) {
     private static final String COPIES = "copies";
 
     /**
-     * How far a copy is whole.
+     * The point up to which a copy is complete.
      *
      * @param node whose events they are
      * @param term it has all events of that node's terms as the leader, up to this one
@@ -61,7 +61,7 @@ record NodeLog(String id, Path folder) {
         return UUID.randomUUID().toString().replace("-", "");
     }
 
-    /** Where the copy of another node's log is, or will be. */
+    /** The folder for the copy of another node's log. */
     static NodeLog copy(Path audit, String id) {
         if (!ID.matcher(id).matches()) {
             throw new IllegalArgumentException("the id of an audit log has 32 hexadecimal digits");

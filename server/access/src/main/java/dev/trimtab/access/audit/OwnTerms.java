@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which transactions this node has committed as the leader. Their events are in its audit log, and those of all others in another
+ * Selects the transactions that this node committed as the leader. Their events are in its audit log, and those of all others in another
  * node's. Thread-safe.
  */
 public final class OwnTerms implements Predicate<CommittedTransaction> {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * What the server keeps of a token of a service account.
+ * The stored form of a service account's token.
  *
  * @param name tells it from the account's others
  * @param digest SHA-256 of the token, in hexadecimal digits

@@ -24,7 +24,7 @@ public record Account(
     private static final int DESCRIPTION_CHARACTERS_MAX = 200;
     private static final int GROUPS_MAX = 100;
 
-    /** How an account proves who it is. */
+    /** The authentication method of an account. */
     public sealed interface Login {}
 
     /** A person's. */

@@ -41,7 +41,7 @@ public final class Authenticator {
     }
 
     /**
-     * Who sent a request, and until when that is known.
+     * The sender of a request, and when that identity expires.
      *
      * @throws dev.trimtab.engine.failure.FailureException as {@link CredentialVerifier#verify}, or with {@code Unauthenticated} if no
      *     verifier knows the credentials
@@ -65,12 +65,12 @@ public final class Authenticator {
                 .asException();
     }
 
-    /** Who has these credentials; throws as {@link #identify}. */
+    /** The principal of these credentials; throws as {@link #identify}. */
     public Principal authenticate(Credentials credentials) {
         return identify(credentials, Origin.SERVER).principal();
     }
 
-    /** Who sent a request, and from where; throws as {@link #identify}. */
+    /** The sender of a request, with its origin; throws as {@link #identify}. */
     public Principal authenticate(Credentials credentials, Origin origin) {
         leadership.confirmLeadership();
         try {
@@ -87,7 +87,7 @@ public final class Authenticator {
     }
 
     /**
-     * Lets somebody log in.
+     * Logs a user in.
      *
      * @param name who they say they are; empty if they do not
      * @param login gives them something that proves it from now on, or throws

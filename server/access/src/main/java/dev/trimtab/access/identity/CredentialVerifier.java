@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Knows one kind of credentials, such as passwords, or the tokens of one issuer. Thread-safe, and asked with every request. */
 public interface CredentialVerifier {
     /**
-     * Who presents these credentials.
+     * The identity of these credentials.
      *
      * @return empty for credentials of another kind, which the next verifier is asked about
      * @throws dev.trimtab.engine.failure.FailureException with {@code Unauthenticated} for credentials of this kind that are not good, with

@@ -9,7 +9,7 @@ import java.util.Base64;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a request carries to say who sent it. Secrets are not in its text form. */
+/** The credentials of a request. Secrets are not in its text form. */
 public sealed interface Credentials {
 
     /** A token, of this server or of an identity provider. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whom the server knows.
+ * The services for accounts, sessions and authentication.
  *
  * @param authenticator asked with each request
  * @param sessions logins with a name and a password

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Who presented credentials.
+ * An authenticated principal.
  *
  * @param expires when the credentials stop being good by themselves; empty for a password
  */

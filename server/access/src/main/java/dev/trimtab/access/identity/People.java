@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * What administrators do with the accounts of this server, and what everybody does with their own password. Thread-safe.
+ * Manages accounts, and changes passwords. Thread-safe.
  *
  * <p>All methods throw {@link FailureException} with {@code Denied} for those who may not, {@code NotFound} for an account that does not
  * exist, {@code Malformed} for a value outside its bounds, and {@code FailedPrecondition} where the last administrator would go. A change
@@ -37,7 +37,7 @@ public final class People {
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
 
-    /** What tells a person's account from a program's. */
+    /** A user or a service account. */
     public enum Kind {
         USER("user"),
         SERVICE("service account");
@@ -54,7 +54,7 @@ public final class People {
     }
 
     /**
-     * What can be changed of an account without its credentials.
+     * A change of an account that leaves its credentials alone.
      *
      * @param description empty to leave it as it is; the same for the others
      */
@@ -86,7 +86,7 @@ public final class People {
         return require(accounts.find(name), kind, name);
     }
 
-    /** Who a user or a service account is to the policy, for those who may see what others may do. */
+    /** The principal of a user or a service account, for callers who may see others' rights. */
     public Principal principal(Principal by, String name) {
         requireAuditor(by);
         Account account = accounts.find(name)
@@ -114,7 +114,7 @@ public final class People {
         return authorizer.decide(by, action, TargetId.SYSTEM).allows(Path.ROOT);
     }
 
-    /** Who manages accounts sees them, too. */
+    /** The right to manage accounts includes seeing them. */
     private void requireAuditor(Principal by) {
         if (!may(by, Action.AUDIT) && !may(by, Action.ADMIN)) {
             throw new Failure.Denied(by.subject() + " may not see who may do what").asException();

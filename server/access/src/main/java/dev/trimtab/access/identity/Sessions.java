@@ -61,8 +61,7 @@ public final class Sessions implements CredentialVerifier {
     }
 
     /**
-     * What changes with the user's password, and when the user is enabled again; of an account without a password nothing that a token could
-     * have.
+     * A stamp that changes with the user's password, and when the user is enabled again. No token matches that of an account without a password.
      */
     private static String stamp(Account account) {
         String password = account.login() instanceof Account.Password(PasswordHash hash) ? hash.stamp() : "";

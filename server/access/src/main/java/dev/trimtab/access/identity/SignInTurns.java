@@ -6,7 +6,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Has only so many sign-ins at one time do what is expensive; the others wait for their turn. Thread-safe. */
+/** Limits concurrent sign-ins; the others wait. Thread-safe. */
 public final class SignInTurns {
     private final Semaphore free;
     private final Duration waitMax;

@@ -41,7 +41,7 @@ public final class Tokens {
 
     private static final int KEY_BYTES = 32;
     private static final int TOKEN_CHARACTERS_MAX = 8_192;
-    /** Which every token of ours begins with: the text form of its head. */
+    /** The prefix of all our tokens: the encoded header. */
     private static final String BEGINNING = head().toBase64URL() + ".";
 
     private static final String STAMP = "stamp";
@@ -56,7 +56,7 @@ public final class Tokens {
     private final VerifiedTokens<Claims> verified = new VerifiedTokens<>();
 
     /**
-     * How tokens are made and what is asked of them.
+     * The settings for issuing and verifying tokens.
      *
      * @param issuer who issues them; default {@code trimtab}
      * @param audience whom they are for; default {@code trimtab}
@@ -84,7 +84,7 @@ public final class Tokens {
     }
 
     /**
-     * What a token says.
+     * The claims of a token.
      *
      * @param id what tells it from all others
      * @param stamp state of the user when the token was issued, see {@link PasswordHash#stamp}
@@ -155,7 +155,7 @@ public final class Tokens {
     }
 
     /**
-     * What a token of this server says.
+     * Verifies a token of this server, and returns its claims.
      *
      * @throws FailureException with {@code Unauthenticated} for a token that is not ours, not for us, altered, expired or ended
      */

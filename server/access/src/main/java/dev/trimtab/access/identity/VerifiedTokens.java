@@ -19,7 +19,7 @@ public final class VerifiedTokens<T> {
             Caffeine.newBuilder().maximumSize(COUNT_MAX).build();
 
     /**
-     * What a token says.
+     * The claims of a token.
      *
      * @param verify finds it out, or throws; then nothing is remembered
      */

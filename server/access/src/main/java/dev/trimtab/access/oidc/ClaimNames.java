@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Where a provider's claims have what a principal consists of.
+ * The names of the claims from which a principal is made.
  *
  * @param name the claim with the user's name; without it {@code sub} is the name
  * @param groups the claim with the groups: a list, or the name of a single one

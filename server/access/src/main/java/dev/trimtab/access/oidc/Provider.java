@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the provider says about itself, and its keys.
+ * The provider's metadata and keys.
  *
  * <p>Both are read again every quarter of an hour, and when a token names a key that is not known, but then at most every five
  * seconds, whoever sends such tokens. Keys that are known stay so for a day while the provider cannot be asked. Thread-safe.
@@ -121,7 +121,7 @@ final class Provider implements JWKSource<SecurityContext> {
         }
     }
 
-    /** What the provider says now, or said a moment ago. */
+    /** The provider's metadata, cached briefly. */
     private synchronized Known read() throws IOException {
         if (mayRead()) {
             nextRead = clock.instant().plus(PAUSE);

@@ -84,7 +84,7 @@ final class ProviderClient {
         this.scope = Scope.parse(settings.scopes());
     }
 
-    /** Where somebody proves who they are, before the provider sends them to {@code back}. */
+    /** The provider's sign-in page, which redirects to {@code back}. */
     URI signInPage(BegunSignIn begun) throws IOException {
         return new AuthenticationRequest.Builder(new ResponseType("code"), scope, id, begun.back())
                 .endpointURI(provider.metadata().getAuthorizationEndpointURI())
@@ -95,7 +95,7 @@ final class ProviderClient {
                 .toURI();
     }
 
-    /** Where a session at the provider ends, before it sends the person to {@code back}; empty if it has no such page. */
+    /** The provider's sign-out page, which redirects to {@code back}; empty if it has none. */
     Optional<URI> signOutPage(JWT idToken, URI back) throws IOException {
         return Optional.ofNullable(provider.metadata().getEndSessionEndpointURI())
                 .map(page -> new LogoutRequest(page, idToken, back, null).toURI());

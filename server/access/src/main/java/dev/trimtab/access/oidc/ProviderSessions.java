@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is signed in through the provider, in the portal or on the command line. They have a random text; the provider's tokens stay here.
+ * The sessions of users who signed in through the provider, in the portal or on the command line. They have a random text; the provider's tokens stay here.
  *
  * <p>The ID token says who they are. Whenever it or the access token has expired, the provider is asked for the next ones. So it decides how long a session lasts, and changed groups
  * take effect within minutes. While it cannot be asked, sessions go on for half an hour. Thread-safe.

@@ -92,7 +92,7 @@ final class ProviderTokens implements CredentialVerifier {
     }
 
     /**
-     * What an ID token for this server says. Source: OpenID Connect Core, section 3.1.3.7.
+     * Verifies an ID token for this server. Source: OpenID Connect Core, section 3.1.3.7.
      *
      * @throws IOException if the provider's keys cannot be read
      */
@@ -111,7 +111,7 @@ final class ProviderTokens implements CredentialVerifier {
     }
 
     /**
-     * What an access token says that the provider has just given to this server; empty if it is opaque, or for somebody else.
+     * The claims of an access token that the provider has just issued to this server; empty if it is opaque, or for another audience.
      *
      * @throws IOException if the provider's keys cannot be read
      */
@@ -125,7 +125,7 @@ final class ProviderTokens implements CredentialVerifier {
         }
     }
 
-    /** Who has these claims. */
+    /** The principal of these claims. */
     Principal principal(Map<String, Object> claims) throws ProviderClient.RefusedException {
         try {
             return names.principal(JWTClaimsSet.parse(claims));
@@ -141,7 +141,7 @@ final class ProviderTokens implements CredentialVerifier {
                 : Optional.empty();
     }
 
-    /** Who an access token is for; throws as {@link #verify}. */
+    /** The identity of an access token; throws as {@link #verify}. */
     private Identity identity(String token) {
         if (token.length() > CHARACTERS_MAX) {
             throw refused("it is longer than " + CHARACTERS_MAX + " characters");

@@ -31,7 +31,7 @@ final class SessionRecords {
     private final InstantSource clock;
 
     /**
-     * What is kept of a session.
+     * The stored form of a session.
      *
      * @param refreshToken empty if the provider gave none
      * @param idClaims those of the newest ID token

@@ -25,7 +25,7 @@ import java.util.Date;
 import java.util.Optional;
 
 /**
- * Lets the browser keep a sign-in that it has begun, encrypted and authenticated (RFC 7516). The server remembers nothing, so that nobody
+ * Seals the state of a sign-in for the browser to keep, encrypted and authenticated (RFC 7516). The server remembers nothing, so that nobody
  * can push out the sign-ins of others by beginning many. The key is a record of the store. Thread-safe.
  */
 final class SignInSeal {
@@ -71,7 +71,7 @@ final class SignInSeal {
         return sealed.serialize();
     }
 
-    /** What was sealed here within the last ten minutes; empty for everything else. */
+    /** Opens a state that was sealed here within the last ten minutes; empty for any other. */
     Optional<BegunSignIn> open(String text) {
         try {
             EncryptedJWT sealed = EncryptedJWT.parse(text);

@@ -60,7 +60,7 @@ public final class SignIns {
     }
 
     /**
-     * What a person does on another device.
+     * A sign-in with the device flow.
      *
      * @param address the page to open there
      * @param complete the same with the code in it

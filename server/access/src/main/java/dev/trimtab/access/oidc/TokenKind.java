@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells access tokens from ID tokens. An ID token says to a program who signed in there, and opens nothing. Providers sign both with the same
+ * Distinguishes access tokens from ID tokens. An ID token says to a program who signed in there, and opens nothing. Providers sign both with the same
  * key, and often for the same audience. Source: RFC 8725, section 3.12; RFC 9068.
  */
 final class TokenKind {

@@ -2,7 +2,7 @@ package dev.trimtab.access.ownership;
 
 import java.util.Locale;
 
-/** Who decides a value. */
+/** The owner of a value. */
 public enum Owner {
     TRIMTAB,
     GIT,

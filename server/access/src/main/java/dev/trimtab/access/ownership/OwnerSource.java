@@ -17,7 +17,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** What a feature knows about the owners of values. Thread-safe. */
+/** A feature's owners of values. Thread-safe. */
 public interface OwnerSource {
     /** Its owners of a node and of what may be below it, the node's own first. Asked for each read, so it must be quick. */
     default List<Owner> owners(TargetId target, Path node) {

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who owns the values of a target and why, as every edge tells it to one reader. Not thread-safe. */
+/** The owners of a target's values, as one reader may see them on every edge. Not thread-safe. */
 public final class OwnersView {
     public static final int VALUES_MAX = 10_000;
     private static final int OWNERS_OF_VALUE_MAX = 100;

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 /** The one place that knows who owns a value: people, Git, the environment, services or loops. Thread-safe. */
 public final class Ownership {
-    /** Whoever may change these settings decides who owns what, and so may override it. */
+    /** The right to change these settings includes the right to override owners. */
     private static final Path SETTINGS = Path.parse("/system/git/repository");
 
     private final Supplier<List<OwnerSource>> sources;
@@ -79,7 +79,7 @@ public final class Ownership {
         return byRules(target, leaf).getFirst() == Owner.ENVIRONMENT;
     }
 
-    /** Who owns the node at a canonical path and what is below it, its own owner first. Fails as {@link #claims} does. */
+    /** The owners of the node at a canonical path and of its subtree, its own owner first. Fails as {@link #claims} does. */
     public List<Owner> owners(VisibleTarget target, Path node) {
         TargetSnapshot snapshot = target.view().snapshot();
         List<Owner> owners = byRules(snapshot.target(), node);
@@ -116,7 +116,7 @@ public final class Ownership {
         return new OwnersView(reader, visible, services, sources.get(), overrides);
     }
 
-    /** Lets people write what Git and services own at a path, for a time. */
+    /** Allows writes to the values that Git and services own at a path, for a time. */
     public Overrides.Entry override(Principal principal, TargetId target, Path path, String reason, Duration duration) {
         TargetSnapshot snapshot =
                 reads.read(principal, Action.READ, target).view().snapshot();

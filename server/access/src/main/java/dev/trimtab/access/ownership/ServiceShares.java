@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Tells a reader which instances claim the leaves of a target. Not thread-safe. */
+/** The instances that claim the leaves of a target, as one reader may see them. Not thread-safe. */
 final class ServiceShares {
     private final VisibleTarget target;
     private final Claims claims;

@@ -1,4 +1,4 @@
-/** Who owns a value, and who may therefore change it. Features add sources of owners; services' claims are known here. */
+/** The owners of values, and the check that protects their values. Features add sources of owners; services' claims are known here. */
 @NullMarked
 package dev.trimtab.access.ownership;
 

@@ -29,7 +29,7 @@ record AccessRules(
     private static final String LOOP_OPERATOR = "loop-operator";
 
     /**
-     * What a role permits.
+     * One permission of a role.
      *
      * @param targets empty for all but the server's own
      */

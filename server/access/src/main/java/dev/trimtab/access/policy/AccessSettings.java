@@ -74,7 +74,7 @@ final class AccessSettings {
                 SystemSection.of(targets, "loops", Loops.class)));
     }
 
-    /** What is configured now: the same object as before while it is the same. */
+    /** The present rules; the same object while they are unchanged. */
     @SuppressWarnings("ReferenceEquality") // each commit makes a snapshot of its own
     AccessRules present() {
         Read known = last;

@@ -43,7 +43,7 @@ public final class PolicyAuthorizer implements Authorizer {
 
     private record Asked(String subject, Set<String> groups, Action action, TargetId target, Optional<ModelId> model) {}
 
-    /** What is configured, with the decisions that were made on it. */
+    /** The present rules, with their cached decisions. */
     private record InForce(AccessRules rules, Cache<Asked, PolicyDecision> decisions) {}
 
     /** @param keptFor how long a decision is good at most; what is configured here ends it earlier */

@@ -72,13 +72,13 @@ public record RestoredBindings(RecordStore store, Targets targets) {
         }
     }
 
-    /** What remembers the names that a recovery restores without an account. */
+    /** The record changes for the names that a recovery restores without an account. */
     public RecordChange recording(Set<String> names) {
         boolean fits = Utf8.encodedLength(String.join("\n", names)) <= BYTES_MAX;
         return table().change(Table.ONLY, fits ? List.copyOf(names) : List.of(ALL));
     }
 
-    /** What remembers the name of an account that is being removed, if bindings have it. */
+    /** The record changes for the name of an account that is being removed, if bindings have it. */
     public Optional<RecordChange> removing(String account) {
         Set<String> names = recorded();
         return users().containsKey(account) && names.add(account) ? Optional.of(recording(names)) : Optional.empty();

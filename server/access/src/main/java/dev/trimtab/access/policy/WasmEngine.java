@@ -33,7 +33,7 @@ final class WasmEngine implements PolicyEngine {
 
     private final byte[] module;
     private final String data;
-    /** What an answer means, by its text. People mostly have the same one for every target, and it is read once. */
+    /** Caches parsed answers by their text. People mostly have the same one for every target, and it is read once. */
     private final Cache<String, PolicyDecision> decisions = Caffeine.newBuilder()
             .maximumWeight(ANSWERS_MAX)
             .weigher((String answer, PolicyDecision _) -> answer.length())

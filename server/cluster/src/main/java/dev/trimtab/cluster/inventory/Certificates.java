@@ -33,7 +33,7 @@ public final class Certificates {
     private final List<Supplier<Map<String, CredentialFile>>> stored = new CopyOnWriteArrayList<>();
     private final Supplier<List<CertificateEnd>> ends = Suppliers.memoizeWithExpiration(this::read, KEPT);
 
-    /** Has those in a folder of credentials from the start. */
+    /** Begins with the certificates in a folder of credentials. */
     public Certificates(Path credentials) {
         this.credentials = credentials;
     }

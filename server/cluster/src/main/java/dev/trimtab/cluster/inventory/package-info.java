@@ -1,4 +1,4 @@
-/** What a node has on its own disk: certificates, plugins and credentials. The status compares the nodes by it. */
+/** A node's local files: certificates, plugins and credentials. The status compares the nodes by it. */
 @NullMarked
 package dev.trimtab.cluster.inventory;
 

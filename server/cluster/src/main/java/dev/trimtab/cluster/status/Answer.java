@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a member said of itself, to be compared with what the others said. Source: ADR 96.
+ * A member's status report, for comparison with the others'. Source: ADR 96.
  *
  * @param askedMillis the clock of the node that asked, before the question
  * @param answeredMillis the same after the answer
@@ -16,7 +16,7 @@ public record Answer(NodeStatus node, long askedMillis, long answeredMillis) {
     private static final Duration CLOCKS_APART_MAX = Duration.ofSeconds(2);
     private static final int LACKS_MAX = 20;
 
-    /** How far a clock is ahead of the asking node's: it was read at some time between question and answer. */
+    /** The offset of a member's clock, which was read between request and response. */
     private record Offset(long least, long most) {
         long middle() {
             return (least + most) / 2;
@@ -56,7 +56,7 @@ public record Answer(NodeStatus node, long askedMillis, long answeredMillis) {
         return Optional.ofNullable(node.inventory()).map(Inventory::files);
     }
 
-    /** What another member has. The files of a folder that is missing as a whole are not named. */
+    /** The files that it lacks and another member has. The files of a folder that is missing as a whole are not named. */
     private List<String> lacks(List<Answer> all) {
         if (files().isEmpty()) {
             return List.of();

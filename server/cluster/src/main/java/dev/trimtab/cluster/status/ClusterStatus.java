@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster is.
+ * The status of a cluster.
  *
  * @param cluster its id; empty for a single node, and for a node that is waiting
  * @param leader its name; empty if there is none
@@ -82,7 +82,7 @@ public record ClusterStatus(
         }
     }
 
-    /** What follows from the answers of the members that {@code asked} knows. */
+    /** Combines the reports of the members that {@code asked} knows. */
     public static ClusterStatus of(NodeStatus asked, List<Node> nodes) {
         String leader = nodes.stream()
                 .filter(node -> node.role() == Role.LEADER)

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has on its own disk, its clock and its heap.
+ * A node's local files, clock and heap.
  *
  * @param timeMillis its clock when it answered
  * @param files {@code plugin NAME}, {@code credentials NAME} and {@code credentials NAME/FILE}; null if there are too many to compare

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of itself. Nodes of two releases exchange it, so fields are only added.
+ * The status of a node. Nodes of two releases exchange it, so fields are only added.
  *
  * @param process tells this run of the node from every other
  * @param cluster the cluster's id; empty while it is waiting

@@ -3,7 +3,7 @@ package dev.trimtab.cluster.status;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** What a node is to its cluster. */
+/** A node's role in its cluster. */
 public enum Role {
     /** It belongs to no cluster yet. */
     WAITING,

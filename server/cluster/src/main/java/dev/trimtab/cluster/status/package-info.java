@@ -1,4 +1,4 @@
-/** What nodes say of themselves, and what follows for their cluster. Values only. */
+/** The status of nodes and of their cluster. Values only. */
 @NullMarked
 package dev.trimtab.cluster.status;
 

@@ -10,7 +10,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.List;
 
-/** What a check answers. */
+/** The answer of a check. */
 public sealed interface Verdict {
     Verdict ALLOW = new Allow(List.of());
 

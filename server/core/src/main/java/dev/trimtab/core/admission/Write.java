@@ -40,7 +40,7 @@ public record Write(
         return candidate.pending().command();
     }
 
-    /** What it changes, by target. */
+    /** Its changes, by target. */
     public Map<TargetId, Candidate.Part> parts() {
         return candidate.parts();
     }

@@ -1,6 +1,6 @@
 package dev.trimtab.core.authz;
 
-/** What a principal wants to do with a target. */
+/** An action of a principal on a target. */
 public enum Action {
     READ,
     WRITE,

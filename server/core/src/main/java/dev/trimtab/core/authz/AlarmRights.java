@@ -70,7 +70,7 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
         return true;
     }
 
-    /** What is seen of {@code system}, given what the roles show of it. */
+    /** Adds the visible alarms to what the roles show of {@code system}. */
     Visibility beside(Visibility byRoles) {
         return new Seen(this, byRoles);
     }

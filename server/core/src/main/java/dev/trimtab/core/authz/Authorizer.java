@@ -8,7 +8,7 @@ import dev.trimtab.model.TargetId;
 @FunctionalInterface
 public interface Authorizer {
     /**
-     * What {@code principal} may do with {@code target}; the target need not exist.
+     * Decides on an action of {@code principal} on {@code target}, which need not exist.
      *
      * @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} when there is no decision. That is no denial: the caller
      *     passes it on.
@@ -16,7 +16,7 @@ public interface Authorizer {
     PolicyDecision decide(Principal principal, Action action, TargetId target);
 
     /**
-     * What {@code principal} sees of a target.
+     * The part of a target that {@code principal} sees.
      *
      * @param decision what it may read
      * @param root of the target's model; of one without secrets nobody has to say who may read them

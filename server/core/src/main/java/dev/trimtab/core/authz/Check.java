@@ -17,7 +17,7 @@ public enum Check {
     SETTINGS,
     /** Another model or version of a target leaves no rule without its nodes. */
     RULE_PATHS,
-    /** What it adds fits into the quotas of its targets and into the heap. */
+    /** The added data fits into the quotas of its targets and into the heap. */
     MEMORY,
     /** A loop stays inside its rules. */
     GUARD_RAILS,

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one role gives a principal for one action on one target.
+ * The rules of one role for one action on one target.
  *
  * <p>Of the rules whose path is the node's or leads to it, the one with the longest path decides; of two as long the one with more keys, then
  * the denial. Where no rule speaks, the answer is no.

@@ -4,7 +4,7 @@ import dev.trimtab.model.Path;
 import java.util.Comparator;
 
 /**
- * What a policy says about one node and everything below it.
+ * A policy's rule for one subtree.
  *
  * @param path node names without their modules, with or without keys; an element without keys speaks of every entry
  */

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public final class PolicyDecision {
 
-    /** How much of a node and what is below it may be acted on. */
+    /** The part of a subtree that an action is allowed on. */
     public enum Access {
         /** The node and everything below it. */
         ALL,
@@ -36,7 +36,7 @@ public final class PolicyDecision {
         this.isEverything = isEverything;
     }
 
-    /** What a single role grants. */
+    /** The decision of a single role. */
     public PolicyDecision(List<PathRule> rules) {
         this(List.of(new Grant("", "", rules)), new Grant("", "", rules).allowsEverything());
     }
@@ -74,7 +74,7 @@ public final class PolicyDecision {
     }
 
     /**
-     * How much of {@code path} a reader may see. Annotations are to the rules a child {@code @} of what they annotate.
+     * The part of {@code path} that a reader may see. Annotations are to the rules a child {@code @} of what they annotate.
      *
      * @param path may hold wildcards, and list names without keys; it then stands for all that it matches
      * @return never {@code ALL} where a part is denied; {@code SOME} where the rules below differ, although the tree may hold
@@ -97,7 +97,7 @@ public final class PolicyDecision {
     }
 
     /**
-     * What a reader sees: all that is not hidden, the way down to it, and the keys of the list entries on that way.
+     * A reader sees all that is not hidden, its ancestors, and their keys.
      *
      * @param secrets which of the secrets among it
      */

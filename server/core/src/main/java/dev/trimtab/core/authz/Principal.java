@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who acts.
+ * The user or program that acts.
  *
  * @param subject name that the audit record shows
  * @param groups what the policy goes by

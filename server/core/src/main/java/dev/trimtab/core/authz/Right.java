@@ -14,13 +14,13 @@ import java.util.stream.Stream;
  */
 public record Right(Action action, Access access, List<Reason> reasons) {
     /**
-     * What one role says.
+     * The decision of one role.
      *
      * @param rules that it goes by, the heaviest first
      */
     public record Reason(String role, String through, Access access, List<PathRule> rules) {}
 
-    /** What {@code principal} may do at {@code path} of a target that need not exist: one right for each action. */
+    /** The rights of {@code principal} at {@code path} of a target that need not exist, one for each action. */
     public static List<Right> all(Authorizer authorizer, Principal principal, TargetId target, Path path) {
         return Stream.of(Action.values())
                 .map(action -> of(action, authorizer.decide(principal, action, target), path))

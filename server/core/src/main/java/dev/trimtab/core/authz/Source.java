@@ -25,7 +25,7 @@ import static dev.trimtab.core.authz.Source.Trait.UNDO_AT_BACKENDS;
 import com.google.common.collect.ImmutableSet;
 
 /**
- * Where a command comes from, and all that follows from that: its traits, and the checks that it is exempt from. Only the server sets it.
+ * The source of a command, with its traits and the checks that it is exempt from. Only the server sets it.
  * Other code asks this table, and never compares sources.
  */
 public enum Source {

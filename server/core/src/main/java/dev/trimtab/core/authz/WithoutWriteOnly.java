@@ -5,7 +5,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 
 /**
- * What somebody's rights show of a target, less the values of its write-only leaves.
+ * Hides the values of write-only leaves.
  *
  * @param root of the target's model
  */

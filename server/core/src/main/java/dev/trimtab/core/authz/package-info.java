@@ -1,5 +1,5 @@
 /**
- * Who acts, and what a policy lets them do, node by node.
+ * Principals, policy decisions, and the sources of commands.
  *
  * <p>Values only: how a principal is authenticated and how a policy decides is for the server's edges and bindings.
  */

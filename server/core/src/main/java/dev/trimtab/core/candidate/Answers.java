@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What was found out for one command, and what its candidate asked besides. Not thread-safe. */
+/** The answered and the open questions of one command. Not thread-safe. */
 public final class Answers {
     private final Map<Question<?>, Object> known;
     private final Set<Question<?>> open = new LinkedHashSet<>();

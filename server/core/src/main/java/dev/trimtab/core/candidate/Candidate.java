@@ -27,7 +27,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /**
- * What one command would make of the targets it names, not yet committed.
+ * The trees that one command leads to, not yet committed.
  *
  * @param id of its append
  * @param reads what it depends on and does not change: {@code system}, which says what targets there are and of which models, and
@@ -132,7 +132,7 @@ public record Candidate(
         return !parts.isEmpty() || !command.records().isEmpty() || command.confirmation() != null;
     }
 
-    /** What its trees take of the heap, about, beside those that they build on. */
+    /** The estimated heap of its trees, without the nodes that they share with their bases. */
     public long octets() {
         long sum = 0;
         for (Part part : parts.values()) {

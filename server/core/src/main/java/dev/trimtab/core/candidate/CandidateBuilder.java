@@ -199,7 +199,7 @@ public final class CandidateBuilder {
         parts.put(tree.target(), part);
     }
 
-    /** Lets the renderer add its output to the drafts. If that fails, a preview goes on without it. */
+    /** Adds the renderer's output to the drafts. If that fails, a preview goes on without it. */
     private Map<TargetId, Rendered> render(Renderer renderer) {
         if (!drafts.containsKey(TargetId.SYSTEM) && !isRendered(renderer)) {
             return Map.of();

@@ -34,7 +34,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
-/** What a candidate's change of {@code /system/targets} makes of the targets: those that come, go, or get another model. */
+/** The targets that a change of {@code /system/targets} adds, removes or migrates. */
 final class CatalogChanges {
     private final TargetCatalog catalog;
     private final Models served;

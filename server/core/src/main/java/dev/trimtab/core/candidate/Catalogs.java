@@ -9,7 +9,7 @@ import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.model.Violation;
 import java.util.List;
 
-/** What the target {@code system} says of models and targets, and what serves the models, and who may see the targets. Thread-safe. */
+/** The catalogs of models and targets in {@code system}, with the plugins and the policy. Thread-safe. */
 public record Catalogs(
         Models models,
         Plugins plugins,

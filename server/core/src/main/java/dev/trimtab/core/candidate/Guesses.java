@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** What a writer cannot read counts as changed for a {@link AdmissionCheck}. Otherwise a write that passes would confirm a guess, and cost nothing. */
+/** Writes of values that the writer cannot read count as changes for the admission checks. Otherwise a write that passes would confirm a guess, and cost nothing. */
 public final class Guesses {
     private Guesses() {}
 

@@ -242,7 +242,7 @@ final class LinkCheck {
         });
     }
 
-    /** What is wrong, by the target that it is reported for. */
+    /** The violations, by the target that they are reported for. */
     Map<TargetId, Set<Violation>> violations() {
         return violations;
     }

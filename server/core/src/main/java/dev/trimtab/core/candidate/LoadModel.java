@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** What the model of this description is, ready to be served; an answer takes up to seconds. */
+/** Loads a model, which takes up to seconds. */
 public record LoadModel(ModelDescription description, LoadChecks checks) implements Question<ServedModel> {
 
     /**

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** What the configuration of a target becomes in another model; finding out costs what the configuration is worth. */
+/** Migrates a target's configuration to another model, at a cost proportional to its size. */
 final class MigrateTarget implements Question<MigrationResult> {
     private final TargetId target;
     private final MigrationPath way;
@@ -33,7 +33,7 @@ final class MigrateTarget implements Question<MigrationResult> {
     }
 
     /**
-     * What comes of all migrations on the way; only what comes out of the last one is validated, by whoever asks.
+     * Runs all migrations on the path. The caller validates only the last result.
      *
      * @throws dev.trimtab.engine.failure.FailureException when a migration does not fit the models, or its code fails
      */

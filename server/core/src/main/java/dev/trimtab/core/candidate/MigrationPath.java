@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.stream.Stream;
 
 /**
- * How a configuration gets from one model to another.
+ * The chain of migrations from one model to another.
  *
  * @param legs one after the other, each from where the one before ended; one at least
  */

@@ -87,7 +87,7 @@ public final class Mistakes {
         return sorted(refused.stream());
     }
 
-    /** What is wrong with what the operations lead to. */
+    /** The violations in the result of the operations. */
     List<Mistake> broken() {
         return sorted(broken.stream());
     }

@@ -108,7 +108,7 @@ public final class OtherVersion {
         return note.kind() + " " + note.from() + " " + note.before();
     }
 
-    /** What a migration has made may break rules of the other version. Only those that the command breaks count. */
+    /** A migrated configuration may already break rules of the other version. Only those that the command breaks count. */
     private NormalizedNode changed(Command command, TargetSnapshot shown) {
         LoadedModel model = other.model();
         var mistakes = new Mistakes(command);

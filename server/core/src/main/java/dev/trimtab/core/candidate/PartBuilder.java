@@ -95,7 +95,7 @@ final class PartBuilder {
         }
     }
 
-    /** Whoever reviews a migration must see what else the command changes. They must not learn whether a value that they cannot read has changed. */
+    /** The reviewer of a migration must see the command's other changes. They must not learn whether a value that they cannot read has changed. */
     private Migrated migrated(CatalogChanges.Migrating begun, WorkingTree tree, DataTreeCandidateTip tip) {
         LoadedModel model = tree.served().model();
 

@@ -27,7 +27,7 @@ final class Payload {
         return payload;
     }
 
-    /** Says that a write at {@code id} names {@code node} too. */
+    /** Notes that a write at {@code id} also names {@code node}. */
     void add(YangInstanceIdentifier id, NormalizedNode node) {
         Payload at = this;
         for (PathArgument step : id.getPathArguments()) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
- * What a plugin says against a change of a target's configuration.
+ * Asks a plugin to validate a change.
  *
  * @param by who makes the change
  * @param change the nodes that the plugin wants to see

@@ -1,7 +1,7 @@
 package dev.trimtab.core.candidate;
 
 /**
- * What a candidate has to know and takes time to find out: the committer asks, the caller's thread answers.
+ * A slow computation that a candidate needs: the committer asks, and the caller's thread answers.
  *
  * <p>A question holds all that its answer depends on. Equal questions have equal answers, so that an answer that was found for one
  * candidate is good for a later one that asks the same, and for no other. Immutable, with {@code equals} by content.

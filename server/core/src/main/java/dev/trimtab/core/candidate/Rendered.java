@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What services do to one target in one command.
+ * The renderer's output for one target in one command.
  *
  * @param claims after the command
  * @param changed the claims that come, go or get other marks

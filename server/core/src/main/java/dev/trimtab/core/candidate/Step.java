@@ -27,7 +27,7 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 public sealed interface Step {
     Operation operation();
 
-    /** Where the operation is, as the model writes it; that of a removal is as the client wrote it. */
+    /** The canonical path of the operation; for a deletion, the path as the client wrote it. */
     default Path path() {
         return switch (this) {
             case Remove remove -> remove.operation().path();

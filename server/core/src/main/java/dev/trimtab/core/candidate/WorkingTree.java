@@ -58,7 +58,7 @@ public final class WorkingTree {
         this.top = committed;
     }
 
-    /** What a candidate is built on: the tree with everything that was stacked when it was asked for. Immutable. */
+    /** The base of a candidate: the tree with all candidates that were stacked on it at that time. Immutable. */
     public final class BaseSnapshot {
         private final DataTree data;
         private final Base base;
@@ -129,7 +129,7 @@ public final class WorkingTree {
             return base.equals(other.base) && root == other.root;
         }
 
-        /** What validation knows about the tree. After a start that is found out when it is first asked for, and then kept. */
+        /** The validation indexes of the tree. After a start that is found out when it is first asked for, and then kept. */
         ConstraintIndexes indexes() {
             if (!indexes.isKnown() && root != null) {
                 indexes = served.validator().indexes(indexes, root);

@@ -139,7 +139,7 @@ public final class WorkingTrees {
         return trees.values();
     }
 
-    /** Where the revisions of targets that are gone go on. */
+    /** The last revisions of removed targets, from which numbering continues. */
     public Map<TargetId, Base> removed() {
         return Map.copyOf(removed);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a command led to.
+ * The result of a command.
  *
  * @param index the transaction; 0 when nothing changed or the command was a dry run
  * @param time when it was committed

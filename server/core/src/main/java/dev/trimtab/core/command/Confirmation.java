@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param within from the commit to the deadline
  */
 public record Confirmation(String id, Duration within) {
-    /** What the keys of the records begin with that lock targets meanwhile. */
+    /** The key prefix of the records that lock targets. */
     public static final String LOCKS = "commit-locks/";
 
     private static final int ID_MAX = 200;

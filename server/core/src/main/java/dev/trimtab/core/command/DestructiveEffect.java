@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param text one line for people
  */
 public record DestructiveEffect(TargetId target, String backend, String system, Kind kind, Path path, String text) {
-    /** What happens. */
+    /** The kind of effect. */
     public enum Kind {
         UNINSTALL,
         DELETE,

@@ -2,9 +2,9 @@ package dev.trimtab.core.command;
 
 import dev.trimtab.engine.failure.FailureException;
 
-/** Where a change goes instead of being committed: to reviewers, or to a branch. */
+/** Sends a change to reviewers or to a branch instead of committing it. */
 public interface Diversion {
-    /** What would happen, for dry runs and reviews. */
+    /** A description for dry runs and reviews. */
     String describe();
 
     /** Sends the change there, on the caller's thread. Returns what the caller is told. */

@@ -17,7 +17,7 @@ public sealed interface Operation {
 
     Path path();
 
-    /** What it writes; null if it writes nothing. */
+    /** The written value; null if there is none. */
     default @Nullable Value value() {
         return null;
     }
@@ -52,7 +52,7 @@ public sealed interface Operation {
     }
 
     /**
-     * What has to be true of a place.
+     * A precondition on a node.
      *
      * @param id tells it from other conditions, for idempotency keys
      */

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What a command would make of the targets, valid or not; nothing is committed. Immutable.
+ * The uncommitted result of a command, valid or not. Immutable.
  *
  * @param bases what it was built on: it is as good as new while these are the committed states
  * @param targets those that would be other than they are, as they would be; empty for one that would be gone

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a transaction changed in one target.
+ * A transaction's change of one target.
  *
  * @param model the model the edits are written in
  * @param revision the revision they led to

@@ -1,4 +1,4 @@
-/** What an edge hands to the transaction service, and what it gets back. */
+/** Commands, as the edges decode them, and their results. */
 @NullMarked
 package dev.trimtab.core.command;
 

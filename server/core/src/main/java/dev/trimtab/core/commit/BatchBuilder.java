@@ -24,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchBuilder {
     /**
-     * What the trees of the candidates of one entry of the log may take of the heap before the next entry begins; a fraction of what the
-     * change feed may, so that followers keep up.
+     * The heap limit for the candidates of one log entry. It is a fraction of the change feed's limit, so that followers keep up.
      */
     private static final long STACKED_OCTETS_MAX = 8 << 20;
 
@@ -53,7 +52,7 @@ final class BatchBuilder {
     }
 
     /**
-     * Has commands built on top of what is built; called while the batch {@link #isOpen}.
+     * Builds more commands on top of the batch; called while it {@link #isOpen}.
      *
      * @return ends the work when it is cancelled
      * @throws OutOfMemoryError when the system has no thread left; the batch is as it was
@@ -113,7 +112,7 @@ final class BatchBuilder {
         return present;
     }
 
-    /** What follows may be for a target that a candidate adds, or the same request once more. */
+    /** A batch ends at its size limit, after a change of {@code system}, and before a repeated request. */
     private boolean isToBeCommittedBefore(PendingCommand next) {
         return octets > STACKED_OCTETS_MAX
                 || bytes > Built.SMALL_BYTES_MAX
@@ -172,7 +171,7 @@ final class BatchBuilder {
         return over;
     }
 
-    /** Lets the committer do something else for a moment. */
+    /** Ends the committer's wait. */
     synchronized void wakeUp() {
         isWoken = true;
         notifyAll();
@@ -183,7 +182,7 @@ final class BatchBuilder {
         return Optional.ofNullable(present);
     }
 
-    /** What becomes of the command that is left aside. */
+    /** The outcome of the slow command. */
     CompletableFuture<Optional<Finished>> late() {
         return late;
     }

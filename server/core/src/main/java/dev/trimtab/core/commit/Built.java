@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionException;
 @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
 record Built(Candidate candidate, Transaction transaction, byte[] payload, List<RecordChange> records)
         implements Finished {
-    /** What fits beside others into one entry of the log. */
+    /** The size limit of a candidate that shares a log entry with others. */
     static final int SMALL_BYTES_MAX = 96 << 10;
 
     static Built of(Candidate candidate, List<RecordChange> records, Instant now) {
@@ -58,7 +58,7 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
         return bytes;
     }
 
-    /** Tells the caller what the store has answered. */
+    /** Completes the command with the store's outcome. */
     void answer(CommitOutcome outcome) {
         pending()
                 .result()
@@ -75,7 +75,7 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
                         });
     }
 
-    /** Tells the caller that the store has given no outcome. */
+    /** Fails the command, since the store gave no outcome. */
     void fail(Throwable reason) {
         Throwable cause = reason.getCause();
         if (cause == null || !(reason instanceof CompletionException)) {

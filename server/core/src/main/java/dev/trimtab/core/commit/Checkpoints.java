@@ -59,7 +59,7 @@ final class Checkpoints {
     private CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
     private long transaction;
     private UUID id = Base.UNKNOWN;
-    /** What the transactions are that passed since the start, in small ones. */
+    /** The weight of the transactions since the start, counted in small transactions. */
     private long passed;
 
     private long saved;

@@ -106,7 +106,7 @@ public final class Committer {
     }
 
     /**
-     * Tells its appends from those of every other committer; called before the first commit.
+     * Sets the term that makes the ids of its appends unique; called before the first commit.
      *
      * @param term a number that no other committer has had, on any server
      */
@@ -114,7 +114,7 @@ public final class Committer {
         trees.numberAppends(term);
     }
 
-    /** What every command has to pass; for any thread, which may add to it. */
+    /** The admission chain; for any thread. */
     public AdmissionChain admission() {
         return admission;
     }
@@ -370,7 +370,7 @@ public final class Committer {
         log.end();
     }
 
-    /** What somebody's key has led to, in all that is committed by now; for any thread. */
+    /** The committed result of a principal's idempotency key; for any thread. */
     public Optional<CommitResult> earlier(Principal principal, String key, Duration longest)
             throws InterruptedException {
         if (!log.await(store.lastIndex(), longest)) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which transaction each of the newest idempotency keys led to. Thread-safe. */
+/** Maps the newest idempotency keys to their transactions. Thread-safe. */
 public final class IdempotencyKeys {
     private final Map<Owned, Used> transactions;
 

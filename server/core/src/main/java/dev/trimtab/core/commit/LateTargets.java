@@ -41,7 +41,7 @@ final class LateTargets {
         private final List<Runnable> earlier = new ArrayList<>();
         private final List<Function<WorkingTree, TargetSnapshot>> changes = new ArrayList<>();
 
-        /** Where the changes lead. */
+        /** The base after the changes. */
         private Base base;
 
         private Waiting(SavedTarget first, Function<ServedModel, WorkingTree> tree) {

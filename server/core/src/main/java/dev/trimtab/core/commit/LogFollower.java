@@ -140,12 +140,12 @@ final class LogFollower {
         }
     }
 
-    /** Says what is being proposed: what of it is committed need not be read from the log. */
+    /** Notes the proposed candidates, so that they need not be read back from the log. */
     void expect(Collection<Built> candidates) {
         candidates.forEach(built -> proposed.put(built.candidate().id(), built));
     }
 
-    /** Says that the store has answered, or has failed to. */
+    /** Forgets the proposed candidates when the store has answered or failed. */
     void forget(Collection<Built> candidates) {
         candidates.forEach(built -> proposed.remove(built.candidate().id()));
     }

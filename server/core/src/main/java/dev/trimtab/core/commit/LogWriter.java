@@ -39,7 +39,7 @@ final class LogWriter {
     private @Nullable Batch written;
     private boolean isAsExpected = true;
     private boolean isInBackground;
-    /** What a batch takes to be built and to be written, in nanoseconds; the newest ones count most. */
+    /** Moving averages of the times to build and to write a batch, in nanoseconds. */
     private long building;
 
     private volatile long writing;

@@ -127,7 +127,7 @@ public final class ChangeFeed {
         return () -> watchers.remove(watcher);
     }
 
-    /** What a follower gets. */
+    /** The changes of one read. */
     public sealed interface Batch {
         /** The changes after the one asked for, in order; empty when none came in time. */
         record Changes(List<Change> changes) implements Batch {}

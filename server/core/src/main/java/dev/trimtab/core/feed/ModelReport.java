@@ -32,7 +32,7 @@ public final class ModelReport {
     private final Targets targets;
     private final InstantSource clock;
 
-    /** How the code of a model is. */
+    /** The status of a model's plugin. */
     public enum PluginStatus {
         NONE,
         CONNECTED,
@@ -115,7 +115,7 @@ public final class ModelReport {
         return line.length() > REASON_MAX ? line.substring(0, REASON_MAX) : line;
     }
 
-    /** What is written to a generator. */
+    /** Writes to a generator. */
     @FunctionalInterface
     private interface Writing {
         void to(JsonGenerator out) throws IOException;

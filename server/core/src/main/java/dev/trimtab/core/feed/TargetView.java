@@ -19,7 +19,7 @@ public final class TargetView {
     private final TargetSnapshot intended;
     private final @Nullable OperationalSnapshot operational;
 
-    /** What the target, or the server about it, reports; and when it last changed. */
+    /** The operational state of a target, with the time of its last change. */
     record OperationalSnapshot(Tree tree, Instant time) {}
 
     /** An immutable tree. Two are never equal, so that comparing views costs nothing. */
@@ -112,7 +112,7 @@ public final class TargetView {
         return Optional.ofNullable(operational).map(OperationalSnapshot::time);
     }
 
-    /** What is reported otherwise than in {@code seen}, an earlier view of the same target; empty if nothing is. */
+    /** The change of the reported state since {@code seen}, an earlier view of the same target; empty if there is none. */
     public Optional<Change> reportedSince(TargetView seen) {
         if (Objects.equals(operational, seen.operational)) {
             return Optional.empty();

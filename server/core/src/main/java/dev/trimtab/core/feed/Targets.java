@@ -64,7 +64,7 @@ public final class Targets {
         return bytes.get();
     }
 
-    /** What all configurations that were ever published would take of the heap, if they were all kept. */
+    /** The total heap of all configurations that were ever published. */
     public long publishedBytes() {
         return published.get();
     }
@@ -111,7 +111,7 @@ public final class Targets {
         });
     }
 
-    /** What a request for a target answers while its model is being loaded. */
+    /** The failure for a target whose model is being loaded. */
     public static FailureException stillLoading(TargetId target) {
         return new Failure.Unavailable(
                         "target " + target + ", whose model is still being loaded,", Duration.ofSeconds(5))
@@ -140,7 +140,7 @@ public final class Targets {
         return find(target).orElseThrow(() -> notFound(target));
     }
 
-    /** What every request for a target that does not exist, or is hidden, answers: the same for both. */
+    /** The failure for a target that does not exist or is hidden; the same for both. */
     public static FailureException notFound(TargetId target) {
         return new Failure.NotFound("target " + target + " does not exist").asException();
     }
@@ -173,7 +173,7 @@ public final class Targets {
         followers.add(follower);
     }
 
-    /** Tells the followers of a configuration that a target had before its present one. */
+    /** Publishes an earlier configuration of a target to the followers. */
     public void recall(TargetSnapshot snapshot) {
         followers.forEach(follower -> follower.accept(snapshot));
     }
@@ -211,7 +211,7 @@ public final class Targets {
         }
     }
 
-    /** What the feed keeps of a view: not what a backend reports, of which it would keep many versions alive. */
+    /** The part of a view that the feed keeps. It lacks reported state, of which the feed would keep many versions alive. */
     private static TargetView held(TargetView view) {
         return view.snapshot().target().equals(TargetId.SYSTEM) ? view : TargetView.of(view.snapshot());
     }
@@ -252,7 +252,7 @@ public final class Targets {
         return reports.containsKey(target);
     }
 
-    /** What one backend reports. */
+    /** The reported state of one backend. */
     private record Report(LoadedModel model, NormalizedNode root) {}
 
     /**

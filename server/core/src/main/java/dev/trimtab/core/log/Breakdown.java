@@ -12,7 +12,7 @@ public final class Breakdown {
     private Breakdown() {}
 
     /**
-     * Says why, and ends the process at once.
+     * Logs the reason, and halts the process.
      *
      * @param what what is broken, as the first half of a sentence
      */

@@ -3,7 +3,7 @@ package dev.trimtab.core.log;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 
-/** What the store answered to one append. */
+/** The store's outcome of one append. */
 public sealed interface CommitOutcome {
     /** Durable, at {@code index}; 0 for an append that changes records only. */
     record Committed(long index) implements CommitOutcome {}

@@ -1,7 +1,7 @@
 package dev.trimtab.core.log;
 
 /**
- * Where the history of one target goes on before one of its transactions.
+ * The link from one transaction of a target to the previous one.
  *
  * @param previous the transaction before that changed the target; 0 for the first
  * @param jump one from further back, so that a place far back is reached in few steps; 0 when there is none

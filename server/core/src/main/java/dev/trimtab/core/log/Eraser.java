@@ -5,7 +5,7 @@ import java.util.Optional;
 /** Carries out an {@link Erasure}. A store does not know what is in a transaction, so it needs one. */
 public interface Eraser {
 
-    /** What it erases, for the replicas that make their own eraser. */
+    /** Its erasure, from which replicas make their own eraser. */
     Erasure erasure();
 
     /** The transaction without the secrets; empty if it has none of them. */

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Says which secrets are taken out of the transactions that are committed already. It needs no model, so that every replica can carry it
+ * Names the secrets to remove from committed transactions. It needs no model, so that every replica can carry it
  * out. See ADR 104.
  *
  * @param model only changes in this model are looked at

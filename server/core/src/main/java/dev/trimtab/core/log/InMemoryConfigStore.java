@@ -44,7 +44,7 @@ final class InMemoryConfigStore implements ConfigStore {
         }
     }
 
-    /** What a restore does to the numbers. Nobody may use the store meanwhile. */
+    /** Skips numbers as a restore does. Nobody may use the store meanwhile. */
     void jump(Instant now, RandomGenerator random) {
         synchronized (state) {
             state.jump(now, random);

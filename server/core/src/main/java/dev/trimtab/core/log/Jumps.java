@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Where the numbers of a store have jumped: once for each restore and each recovery of a cluster. Immutable.
+ * The gaps in a store's numbers: one for each restore and each recovery of a cluster. Immutable.
  *
  * <p>Nobody knows which numbers the lost history had reached, so the new ones come from the clock. See ADR 93.
  */

@@ -1,6 +1,6 @@
 package dev.trimtab.core.log;
 
-/** Tells whether this node may answer clients and change backends. Thread-safe; calls block. */
+/** Checks whether this node may answer clients and change backends. Thread-safe; calls block. */
 public interface Leadership {
     /**
      * Returns if this node leads: all that was acknowledged before the call is in its replica. A single node always does.

@@ -62,7 +62,7 @@ public final class Numbering {
         return found;
     }
 
-    /** What the number would be without the gaps. */
+    /** The position of a number, not counting the gaps. */
     private long position(long number) {
         long position = number;
         for (Range<Long> gap : gaps) {

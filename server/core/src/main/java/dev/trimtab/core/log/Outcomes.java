@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What became of transactions at the backends of their targets. Thread-safe. */
+/** The outcomes of transactions at the backends of their targets. Thread-safe. */
 public final class Outcomes {
     private final ResultStore store;
     private final Function<TargetId, Set<String>> backends;
@@ -43,12 +43,12 @@ public final class Outcomes {
         return results;
     }
 
-    /** What each backend of one target has answered, by the backends' names. */
+    /** The results of one target, by the backends' names. */
     public SortedMap<String, Optional<TargetResult>> ofBackends(long index, TargetId target, Revision revision) {
         return answers(index, target, revision, store.results(index));
     }
 
-    /** How far a transaction has come at the systems behind a target's adapters, such as "3 of 10 clusters"; empty if none says. */
+    /** The progress of a transaction behind a target's adapters, such as "3 of 10 clusters"; empty if none reports any. */
     public String progress(long index, TargetId target) {
         return store.results(index).stream()
                 .filter(result -> result.target().equals(target) && result.status() == Status.PENDING)

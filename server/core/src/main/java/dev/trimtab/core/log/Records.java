@@ -24,7 +24,7 @@ final class Records {
     enum Quota {
         CHANGE_SETS("change-sets/", "change sets", 32),
         WORKFLOWS("workflows/", "workflow instances", 64),
-        /** What adapters have made follows from the configuration, which has its own bounds. Refusing it would orphan objects. */
+        /** Adapters' objects follow from the configuration, which has its own bounds. Refusing it would orphan objects. */
         LEDGERS("ledgers/", "ledgers", Long.MAX_VALUE >> 21),
         PROVIDER_SESSIONS("provider-sessions/", "sessions of the identity provider", 128),
         SERVICES("services/", "values that people share with services", 128),

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What backends have answered, and what they may hold. Thread-safe; calls block. */
+/** Stores the backends' results, and the revisions that they may hold. Thread-safe; calls block. */
 public interface ResultStore extends Leadership {
     /** Notes what a backend answered; replaces the earlier note of the same transaction and backend. Durable on return. */
     void record(List<TargetResult> results);
 
-    /** What the backends answered to transaction {@code index}; empty while none has. */
+    /** The backends' results for transaction {@code index}; empty while there is none. */
     List<TargetResult> results(long index);
 
     /** The backend's newest result with status {@link TargetResult.Status#APPLIED}, with all that was skipped so far; empty while there is none. */

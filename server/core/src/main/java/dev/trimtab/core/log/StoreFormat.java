@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * How the store's values are written as bytes: in the entries of the log, in snapshots and in backups.
+ * The binary format of the store's values, in log entries, snapshots and backups.
  *
  * <p>Every list is its length and then its elements; every text is {@link DataOutput#writeUTF}. There is no version in here:
  * whoever frames these values writes one first.

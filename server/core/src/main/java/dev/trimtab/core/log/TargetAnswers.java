@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the backends answered, as far back as it still says something, and what they may hold. Not thread-safe. */
+/** The backends' results that still matter, and the revisions that they may hold. Not thread-safe. */
 final class TargetAnswers {
     private final Map<Long, Map<BackendId, TargetResult>> results = new HashMap<>();
     /** The transactions in {@link #results} by backend and status, so that many confirmations displace no refusal. */
@@ -64,7 +64,7 @@ final class TargetAnswers {
         return Objects.requireNonNull(toNewest.get(backend)).revision().value() + 1;
     }
 
-    /** What is newer may be under way already. */
+    /** Newer revisions may be in flight already. */
     private void confirm(TargetResult result) {
         NavigableSet<Revision> revisions = held.computeIfAbsent(result.backend(), _ -> new TreeSet<>());
         revisions.headSet(result.revision(), false).clear();

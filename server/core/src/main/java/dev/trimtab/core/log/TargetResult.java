@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Locale;
 
 /**
- * What one backend answered to one transaction.
+ * One backend's result for one transaction.
  *
  * @param index the transaction
  * @param revision the target's revision that was sent
@@ -34,7 +34,7 @@ public record TargetResult(
 
     private static final int MESSAGE_MAX = 1000;
 
-    /** How far the transaction came at the target. */
+    /** The status of the transaction at the target. */
     public enum Status {
         /** The backend confirmed it. */
         APPLIED,

@@ -25,7 +25,7 @@ public interface TransactionLog {
     /** Index of the newest committed transaction; 0 when there is none. Indexes begin at 1, and have a gap only where {@link #jumps} says. */
     long lastIndex();
 
-    /** Where restores have skipped numbers. It stays the same while the store is open. */
+    /** The numbers that restores have skipped. It stays the same while the store is open. */
     default Jumps jumps() {
         return Jumps.NONE;
     }

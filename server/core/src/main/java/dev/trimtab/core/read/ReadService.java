@@ -167,7 +167,7 @@ public final class ReadService {
     }
 
     /**
-     * What the server observes of a target or a model, as JSON.
+     * The observed state of a target or a model, as JSON.
      *
      * @param entry in the tree of {@code system}
      * @return what its container {@code state} says; empty where there is none that {@code principal} may see
@@ -201,7 +201,7 @@ public final class ReadService {
                 .toList();
     }
 
-    /** What a target's backend reports that differs from {@code seen}; a follower filters it by what its principal may see. */
+    /** The change of a target's reported state since {@code seen}; the follower filters it by its principal's rights. */
     public Optional<Change> reportedSince(TargetView seen) {
         return targets.find(seen.snapshot().target()).flatMap(now -> now.reportedSince(seen));
     }
@@ -214,7 +214,7 @@ public final class ReadService {
                 .orElse(seen);
     }
 
-    /** What changes from here on; a follower filters it by what its principal may see. */
+    /** The change feed; a follower filters it by its principal's rights. */
     public ChangeFeed feed() {
         return targets.feed();
     }

@@ -31,7 +31,7 @@ public final class Shares {
         return new Lease(user);
     }
 
-    /** What all users hold together. */
+    /** The total of all users. */
     public synchronized long used() {
         return used;
     }

@@ -3,7 +3,7 @@ package dev.trimtab.core.target;
 import java.util.List;
 
 /**
- * What the adapters of one target may use: its {@code adapter-access}.
+ * The allow-list of a target's adapters: its {@code adapter-access}.
  *
  * @param hosts names, {@code *.DOMAIN}, addresses or prefixes, each with a port or for all ports
  * @param repositories URLs or paths; one that ends with {@code /*} stands for all below it

@@ -85,7 +85,7 @@ public record ConnectionSettings(
     }
 
     /**
-     * How large a Set may be.
+     * The size limits of a Set.
      *
      * @param bytesMax the largest message that the backend takes
      * @param sendInParts whether a larger change is sent as several Sets, and not refused
@@ -95,26 +95,26 @@ public record ConnectionSettings(
     }
 
     /**
-     * What becomes of differences between a backend and what it was given.
+     * The settings for drift.
      *
      * @param interval between two looks
      */
     public record Drift(Policy policy, Duration interval) {
         public static final Drift DEFAULT = new Drift(Policy.CORRECT, Duration.ofMinutes(5));
 
-        /** What the server does about a difference. */
+        /** The reaction to drift. */
         public enum Policy {
             /** The backend gets the configuration again. */
             CORRECT,
             /** It is shown, and somebody decides. */
             REPORT,
-            /** What the backend has becomes the configuration. */
+            /** The backend's values become the configuration. */
             ADOPT
         }
     }
 
     /**
-     * How the two prove to each other who they are.
+     * The settings for authentication and TLS.
      *
      * @param tls whether the connection is encrypted and the backend proves who it is
      * @param name that the backend's certificate is for; null for its address

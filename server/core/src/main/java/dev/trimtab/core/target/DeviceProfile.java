@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a device wants its gNMI where that differs from the specification.
+ * A device's deviations from the gNMI specification.
  *
  * @param origin of every path; empty for none
  * @param targetName in the prefix of every request; empty for none, and null for the name that the target has here
@@ -28,7 +28,7 @@ public record DeviceProfile(
     public static final DeviceProfile STANDARD =
             new DeviceProfile("", ModuleNames.NONE, Encoding.JSON_IETF, null, GetType.CONFIG, false, ANY_SIZE);
 
-    /** Which elements of a path have the name of their module. */
+    /** The elements of a path that are qualified with their module. */
     public enum ModuleNames {
         /** Only those that would be ambiguous. */
         NONE,
@@ -37,14 +37,14 @@ public record DeviceProfile(
         RFC7951
     }
 
-    /** What is asked for. Sets have JSON_IETF unless it is {@code JSON}. */
+    /** The requested encoding. Sets have JSON_IETF unless it is {@code JSON}. */
     public enum Encoding {
         JSON_IETF,
         JSON,
         PROTO
     }
 
-    /** How the configuration is read. */
+    /** The data type of the Get that reads the configuration. */
     public enum GetType {
         CONFIG,
         ALL,

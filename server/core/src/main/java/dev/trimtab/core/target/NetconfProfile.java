@@ -6,7 +6,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Which parts of NETCONF are used with a device. Each is used only if the device offers it, too.
+ * The NETCONF capabilities that are used with a device. Each is used only if the device offers it, too.
  *
  * @param offersBase11 whether the hello has base:1.1 beside base:1.0
  * @param usesRemove whether nodes are deleted with {@code remove}, and not with {@code delete}

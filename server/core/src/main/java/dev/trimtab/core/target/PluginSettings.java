@@ -2,7 +2,7 @@ package dev.trimtab.core.target;
 
 import org.jspecify.annotations.Nullable;
 
-/** Where the code of a model is. */
+/** The location of a model's plugin. */
 public sealed interface PluginSettings {
     /** The model is its text. */
     record None() implements PluginSettings {}

@@ -56,7 +56,7 @@ public record TargetSnapshot(
         return served.model();
     }
 
-    /** Which defaults are in use; for one thread. */
+    /** The defaults in use; for one thread. */
     public Existence existence() {
         return served.validator().existence(root());
     }

@@ -1,4 +1,4 @@
-/** What a target is: its model, its settings, and a snapshot of its configuration. */
+/** Targets: their models, their settings, and snapshots of their configurations. */
 @NullMarked
 package dev.trimtab.core.target;
 

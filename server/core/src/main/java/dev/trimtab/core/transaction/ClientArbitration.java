@@ -40,7 +40,7 @@ public final class ClientArbitration {
     private final Striped<ReadWriteLock> gates = Striped.lazyWeakReadWriteLock(4096);
 
     /**
-     * What a client claims to be.
+     * A client's claim to mastership.
      *
      * @param role empty for the default role
      */

@@ -11,7 +11,7 @@ import dev.trimtab.core.port.audit.AuditEvent.Outcome;
 import dev.trimtab.engine.failure.Failure;
 import java.util.List;
 
-/** Tells the audit record what became of commands. Dry runs change nothing and are told only if they are denied. */
+/** Writes the outcomes of commands to the audit log. Dry runs change nothing and are told only if they are denied. */
 record CommandAudit(Audit audit) {
     void done(Command command, AuditEvent.Action action, CommitResult result) {
         if (!command.dryRun()) {

@@ -6,7 +6,7 @@ import dev.trimtab.core.candidate.Renderer;
 import java.util.List;
 import java.util.Optional;
 
-/** What other modules add to the way of a change. */
+/** The implementations of the ports that a change passes. */
 public record CommitPorts(
         List<AdmissionCheck> checks,
         List<StopValue> stops,

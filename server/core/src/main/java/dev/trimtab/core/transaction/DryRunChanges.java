@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
- * What a dry run or a preview tells of a command's changes. Who may write may not read everything: it tells as much as the history would,
+ * The changes that a dry run or a preview shows. Who may write may not read everything: it tells as much as the history would,
  * and it is the same whether or not a written value equals one that the principal may not read. Otherwise it would confirm a guess.
  */
 record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authorizer, Jumps jumps) {

@@ -10,10 +10,10 @@ public interface EffectSource {
     /** Whether it is worth asking for a target. Answers at once. */
     boolean mayHaveEffects(TargetId target);
 
-    /** What it destroys to go from one configuration to another, whether or not the adapters have the change already. */
+    /** The destructive effects of a change, whether or not the adapters have it already. */
     List<DestructiveEffect> ofChange(
             TargetSnapshot before, TargetSnapshot after, boolean isUndo, boolean isUnconfirmed);
 
-    /** What it destroys to remove a target. Asked before it is removed. */
+    /** The destructive effects of removing a target. Asked before it is removed. */
     List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed);
 }

@@ -41,7 +41,7 @@ public final class PreviewService {
     }
 
     /**
-     * What a command would lead to, also if it is not valid or cannot be made as a whole. Works on the caller's thread, and nobody else
+     * Previews a command, also if it is invalid or cannot be made as a whole. Works on the caller's thread, and nobody else
      * waits for it. Its records and the revisions that it expects are not looked at.
      *
      * @throws FailureException with {@code Malformed} if the command is too large

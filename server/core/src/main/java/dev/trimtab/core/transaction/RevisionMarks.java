@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Says which revisions of a target are undos, and which were never confirmed. Adapters delete less for both, so this must be known
+ * Records which revisions of a target are undos, and which were never confirmed. Adapters delete less for both, so this must be known
  * whenever a revision is sent, also by the next leader. Thread-safe. Source: ADR 86.
  *
  * <p>Each target has a record of its latest undos, which is written in the same entry of the log as the undo.

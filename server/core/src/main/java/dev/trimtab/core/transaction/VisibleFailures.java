@@ -22,8 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tells somebody what is wrong with a change, but not where, if it is a place that they may neither read nor change; and never a value that
- * they may not read.
+ * Filters failures by their reader's rights. It hides the paths that they may neither read nor change, and the values that they may not read.
  */
 record VisibleFailures(Authorizer authorizer) {
     private static final String SOMEWHERE = "a place that you may not see";
@@ -31,10 +30,10 @@ record VisibleFailures(Authorizer authorizer) {
     /** Of rules between places, which a change can break at a place that it does not write. Source: RFC 7950, section 15. */
     private static final Set<String> BETWEEN_PLACES = Set.of("data-not-unique", "instance-required");
 
-    /** How a violation of {@code unique} names the other entry. */
+    /** Finds the other entry in a violation of {@code unique}. */
     private static final Pattern OTHER_ENTRY = Pattern.compile("(has the same [^/]* as )(/.*)", Pattern.DOTALL);
 
-    /** How the rules {@code exclusive}, {@code disjoint} and {@code inside} name the other leaf, and its value. */
+    /** Finds the other leaf and its value in a violation of {@code exclusive}, {@code disjoint} or {@code inside}. */
     private static final Pattern OTHER_LEAF = Pattern.compile(
             "(.*?: it (?:is taken|overlaps|is not in|is the network or broadcast address of))(?: \\S+)? at (/.*)",
             Pattern.DOTALL);

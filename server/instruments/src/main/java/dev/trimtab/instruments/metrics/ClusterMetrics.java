@@ -4,7 +4,7 @@ import dev.trimtab.cluster.status.NodeStatus;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What a node of a cluster knows by itself. A scrape asks no other node. */
+/** The cluster metrics of one node. A scrape asks no other node. */
 public record ClusterMetrics(Supplier<NodeStatus> node) implements Consumer<Samples> {
     @Override
     public void accept(Samples samples) {

@@ -27,7 +27,7 @@ public final class Prometheus implements AutoCloseable {
     private final CredentialSource logins;
     private final HttpClients clients = new HttpClients();
 
-    /** Where to ask; {@code credentials} is their name, or empty. */
+    /** A Prometheus server; {@code credentials} is their name, or empty. */
     public record Server(String url, String credentials, Duration timeout) {}
 
     /** There are no series. */

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** How much of its disk the data folder takes, and how much is left. */
+/** The used and the free space of the data folder's disk. */
 public record StoreMetrics(Path folder) implements Consumer<Samples> {
     @Override
     public void accept(Samples samples) {

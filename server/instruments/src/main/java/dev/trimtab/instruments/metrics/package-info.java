@@ -1,4 +1,4 @@
-/** What Prometheus scrapes. */
+/** Metrics for Prometheus. */
 @NullMarked
 package dev.trimtab.instruments.metrics;
 

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where traces are sent.
+ * The destination of traces.
  *
  * @param endpoint of OTLP over HTTP, without {@code /v1/traces}
  * @param headers a file with one {@code Name: value} in each line

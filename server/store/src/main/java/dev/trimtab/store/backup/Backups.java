@@ -81,7 +81,7 @@ public final class Backups {
         }
     }
 
-    /** What is not deleted until it is written. Not thread-safe. */
+    /** A backup in progress, whose files are kept until it is written. Not thread-safe. */
     public static final class Backup implements AutoCloseable {
         private final Deque<BackupPart.Kept> kept = new ArrayDeque<>();
         private final String keyId;

@@ -51,7 +51,7 @@ public final class BackupFile {
         this.file = file;
     }
 
-    /** What marks a backup, and tells the key by which its files are encrypted. */
+    /** The marker of a backup, with the id of its encryption key. */
     static byte[] mark(String keyId) {
         return (FORMAT + " " + keyId + "\n").getBytes(US_ASCII);
     }

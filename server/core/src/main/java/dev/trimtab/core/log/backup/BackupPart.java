@@ -7,7 +7,7 @@ public interface BackupPart {
     /** Sees to it that nothing of what there is now is deleted until {@link Kept#close}. Returns soon. */
     Kept keep() throws IOException;
 
-    /** What is not deleted meanwhile. */
+    /** Keeps its files from being deleted until it is closed. */
     interface Kept extends AutoCloseable {
         /** Writes the files as the data folder has them, or would have them at this moment. Others go on meanwhile. */
         void write(BackupWriter out) throws IOException;

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What a server knows of the log after one transaction, but for the configurations themselves.
+ * The metadata of a checkpoint: the state of the log after one transaction, without the configurations.
  *
  * @param transaction the last one that is in it
  * @param id of that transaction's append: it tells whether the checkpoint belongs to a log

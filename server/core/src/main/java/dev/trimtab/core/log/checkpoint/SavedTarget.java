@@ -6,7 +6,7 @@ import dev.trimtab.model.TargetId;
 import java.time.Instant;
 
 /**
- * Which configuration of a target is saved. Two that are equal stand for the same configuration.
+ * Identifies a saved configuration of a target. Two that are equal stand for the same configuration.
  *
  * @param transaction the one that led to the configuration
  * @param time when that was committed

@@ -29,7 +29,7 @@ public final class DataKey {
     static final int NONCE_BYTES = 24;
     private static final int BLOCK_BYTES = 16;
     private static final int TAG_BYTES = 16;
-    /** How much longer something is when it is encrypted. */
+    /** The size overhead of encryption. */
     public static final int OVERHEAD_BYTES = NONCE_BYTES + TAG_BYTES;
 
     private static final int IDLE_MAX = 16;
@@ -41,7 +41,7 @@ public final class DataKey {
     private final Queue<Ciphers> idle = new ArrayBlockingQueue<>(IDLE_MAX);
 
     /**
-     * What one thread needs for one piece.
+     * The ciphers of one thread.
      *
      * @param blocks AES on each block by itself, which is safe for what is no message
      */
@@ -66,7 +66,7 @@ public final class DataKey {
         return new DataKey(bytes);
     }
 
-    /** Tells the key from others, and nothing about it. */
+    /** Identifies the key without revealing anything about it. */
     public String id() {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");

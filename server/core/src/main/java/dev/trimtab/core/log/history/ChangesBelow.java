@@ -23,7 +23,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /**
- * Tells which changes concern a path: those of what is at it or below it, its annotations too.
+ * Selects the changes at or below a path, with their annotations.
  *
  * @param path names without regard to their modules; an element without keys stands for every entry
  */

@@ -30,7 +30,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /**
- * Tells a target from a removed one that had its name. Rights go by the name, and the new target may be somebody else's: what the log has from
+ * Distinguishes a target from a removed one of the same name. Rights go by the name, and the new target may be somebody else's: what the log has from
  * before it was added is not its history.
  *
  * <p>The changes of {@code system} say when each target was added. They are read at the first question, and afterwards only the new ones.
@@ -52,7 +52,7 @@ public final class EarlierTargets {
         this.system = models.system().model();
     }
 
-    /** Who may read all of the server's own configuration has rights beyond single targets, and sees removed ones in the history. */
+    /** A reader of all of {@code system} has rights beyond single targets, and sees removed ones in the history. */
     public static boolean areShownTo(Principal principal, Authorizer authorizer) {
         return authorizer.decide(principal, Action.READ, TargetId.SYSTEM).allows(Path.ROOT);
     }
@@ -124,7 +124,7 @@ public final class EarlierTargets {
                 : Optional.empty();
     }
 
-    /** What a reader sees of {@code system} in transaction {@code index}: no entry of a target whose name another one has got since. */
+    /** A reader's view of {@code system} in transaction {@code index}. It hides the entries of targets whose names were reused. */
     Visibility ofSystem(Visibility reader, long index) {
         return without(reader, name -> addedBy(name) > index);
     }

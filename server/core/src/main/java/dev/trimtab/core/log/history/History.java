@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** What was changed, by whom, and what became of it. Thread-safe. */
+/** The history of transactions, with their outcomes. Thread-safe. */
 public final class History {
     /** Most transactions of one page. */
     public static final int PAGE_MAX = 500;
@@ -35,7 +35,7 @@ public final class History {
     private static final int LOOKED_AT_MAX = 5000;
 
     /**
-     * How far the times in the log may be out of order. A transaction gets its time before it is written, small ones overtake a large one, and
+     * The tolerance for timestamps that are out of order in the log. A transaction gets its time before it is written, small ones overtake a large one, and
      * clocks are corrected.
      */
     private static final long DISORDER_SECONDS_MAX = 60;
@@ -231,7 +231,7 @@ public final class History {
                 .orElseThrow(() -> missing(index, store).asException());
     }
 
-    /** What is answered for a hidden transaction too. */
+    /** The failure for a missing or hidden transaction. */
     public static Failure notFound(long index) {
         return new Failure.NotFound("transaction " + index + " does not exist");
     }
@@ -248,7 +248,7 @@ public final class History {
                 + store.firstIndex());
     }
 
-    /** What {@code principal} may know of a transaction, without its edits; empty for nothing. */
+    /** A transaction without its edits, as {@code principal} may see it; empty if it is hidden. */
     public Optional<Transaction> summary(Principal principal, CommittedTransaction committed) {
         return seen(principal, TransactionCodec.decode(committed)).map(Transaction::withoutEdits);
     }
@@ -262,7 +262,7 @@ public final class History {
                                 .toList()));
     }
 
-    /** What backends answered, whoever asks; {@link #seen(Principal, TargetResult)} filters it. */
+    /** The backends' results, unfiltered; {@link #seen(Principal, TargetResult)} filters them. */
     public Outcomes outcomes() {
         return outcomes;
     }

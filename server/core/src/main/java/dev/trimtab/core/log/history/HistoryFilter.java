@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Which transactions somebody asks for.
+ * A filter on transactions.
  *
  * @param target that they changed; empty for any
  * @param path at or below which they changed something; the root for anything. A list name without keys stands for every entry

@@ -34,7 +34,7 @@ final class JsonEraser {
         final Set<String> keys = new HashSet<>();
     }
 
-    /** Where a value stands: at {@code step}, or below it if that is a place. */
+    /** The position of a value: at {@code step}, or below it if that is a place. */
     private record Position(Step step, String names) {}
 
     JsonEraser(List<Path> places, Map<String, String> masks) {

@@ -8,7 +8,7 @@ import dev.trimtab.engine.tree.Edit;
 import java.util.List;
 import java.util.Set;
 
-/** What the audit log can still say of a transaction whose own event was lost: who changed what, but not from where. */
+/** An audit event that is rebuilt from its transaction. It lacks the client's address. */
 public final class RecoveredEvent {
     private RecoveredEvent() {}
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionCodec {
     private static final int VERSION = 1;
-    /** What was committed must be read back: the bounds are those of the request, and the library's own would stop a restart. */
+    /** Has no size limits: the request had its own, and the library's defaults would stop a restart. */
     static final JsonFactory JSON = new JsonFactoryBuilder()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)

@@ -49,7 +49,7 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
     }
 
     /**
-     * What a reader may see of a change.
+     * The part of a change that a reader may see.
      *
      * @param less hides more than the policy does
      */

@@ -33,7 +33,7 @@ public final class Retention {
     private static final Path SETTINGS = Path.parse("/system/retention");
 
     private static final int READ_MAX = 1000;
-    /** How much faster than time the limit of age may move. */
+    /** The maximum speed of the age limit, relative to the clock. */
     private static final int CATCH_UP = 10;
     /** A transaction that is older was committed while the clock was wrong. */
     private static final Instant FIRST_RELEASE = Instant.parse("2026-01-01T00:00:00Z");
@@ -47,7 +47,7 @@ public final class Retention {
     /** All transactions before this one are too old. */
     private long old;
 
-    /** How far the limit of age has come; null before the first look. */
+    /** The present age limit; null before the first poll. */
     private @Nullable Instant reached;
 
     private long looked;

@@ -65,7 +65,7 @@ public final class ActionService {
      */
     public record Offer(SchemaAction action, Path path, boolean mayCall, boolean isImplemented) {}
 
-    /** Where implementers register. */
+    /** The registry of handlers. */
     public Actions actions() {
         return actions;
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Who implements which action: a registered handler, or else the first source that has one. Thread-safe. */
+/** Finds the handler of an action: a registered one, or else that of the first source that has one. Thread-safe. */
 public final class Actions {
     private final Map<Key, ActionHandler> registered = new ConcurrentHashMap<>();
     private final List<ActionSource> sources = new CopyOnWriteArrayList<>();

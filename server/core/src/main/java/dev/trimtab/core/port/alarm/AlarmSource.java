@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Says which faults there are now, as a function of the state that it reads. It raises and clears nothing by hand, so no alarm stays after
+ * Reports the present faults as a function of the state that it reads. It raises and clears nothing by hand, so no alarm stays after
  * its cause. One thread calls it. If it throws, its alarms stay as they are, and the list is not fresh. See ADR 103.
  */
 public interface AlarmSource {
-    /** What it looks at, such as {@code backends}. */
+    /** Its name, such as {@code backends}. */
     String name();
 
     /** The alarms that it raises. No other source has these types. */

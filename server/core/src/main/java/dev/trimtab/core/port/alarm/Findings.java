@@ -2,7 +2,7 @@ package dev.trimtab.core.port.alarm;
 
 import java.util.function.Predicate;
 
-/** What a source finds in one check. Each of its alarms that it neither raises nor keeps is cleared. */
+/** Collects the findings of one check. Each of its alarms that it neither raises nor keeps is cleared. */
 public interface Findings {
     void raise(Finding finding);
 

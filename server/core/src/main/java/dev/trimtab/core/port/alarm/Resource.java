@@ -4,7 +4,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 
 /**
- * What an alarm is about: a node of a target. Rights on the node are rights on its alarms.
+ * The resource of an alarm: a node of a target. Rights on the node are rights on its alarms.
  *
  * @param place the path as text, which takes less memory than a {@link Path}
  */

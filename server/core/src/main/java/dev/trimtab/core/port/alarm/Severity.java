@@ -2,7 +2,7 @@ package dev.trimtab.core.port.alarm;
 
 import java.util.Locale;
 
-/** How bad an alarm is, from the least to the worst. Source: RFC 8632. */
+/** The severity of an alarm, in ascending order. Source: RFC 8632. */
 public enum Severity {
     INDETERMINATE,
     WARNING,

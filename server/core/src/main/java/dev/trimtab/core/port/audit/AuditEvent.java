@@ -23,7 +23,7 @@ public record AuditEvent(
     /** Of each thing. Clients choose the paths, and a few huge ones would push all other events out of the record. */
     public static final int CHARACTERS_MAX = 1000;
 
-    /** What kind of thing somebody did. */
+    /** The kind of action. */
     public enum Action {
         SIGN_IN,
         READ,
@@ -34,7 +34,7 @@ public record AuditEvent(
         CALL
     }
 
-    /** What became of it. */
+    /** The outcome of the action. */
     public enum Outcome {
         DONE,
         /** The policy does not allow it, or it is not known who asked. */
@@ -54,7 +54,7 @@ public record AuditEvent(
         }
     }
 
-    /** How the record, and whoever searches it, writes an action or an outcome: {@code sign-in}. */
+    /** The name of an action or an outcome in the log and in searches: {@code sign-in}. */
     public static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Which events somebody looks for.
+ * A query on the audit log.
  *
  * @param before only events with a lower number
  * @param limit how many at most

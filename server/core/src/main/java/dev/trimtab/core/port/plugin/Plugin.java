@@ -37,7 +37,7 @@ public interface Plugin {
     List<Migration> migrations();
 
     /**
-     * What the plugin says against a change; blocks within the deadline of the plugin.
+     * Validates a change; blocks until the plugin's deadline at most.
      *
      * @param by who makes the change
      * @param changed instances of {@link #validated} paths that the change touches

@@ -23,7 +23,7 @@ public interface UnfinishedWork {
         }
     };
 
-    /** What is under way now, as far as a principal may see it. */
+    /** The work in progress, as far as a principal may see it. */
     List<Item> list(Principal principal);
 
     /**
@@ -37,7 +37,7 @@ public interface UnfinishedWork {
     interface Item {
         String target();
 
-        /** Tells it from the others of its target. */
+        /** Unique within its target. */
         String name();
 
         JsonNode json();

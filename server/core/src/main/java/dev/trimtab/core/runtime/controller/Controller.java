@@ -8,7 +8,7 @@ public interface Controller {
     /** The kind of work, such as {@code retention}. Controllers with the same name are counted together. */
     String name();
 
-    /** Tells controllers with the same name apart, such as by their target; empty if there is only one. */
+    /** Distinguishes controllers of the same name, for example by their target; empty if there is only one. */
     default String subject() {
         return "";
     }
@@ -49,7 +49,7 @@ public interface Controller {
         return Thread.ofVirtual();
     }
 
-    /** What a running controller gets from its supervisor. */
+    /** The supervisor's interface to a running controller. */
     interface Context {
         boolean isStopping();
 

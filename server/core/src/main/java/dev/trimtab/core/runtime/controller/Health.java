@@ -1,6 +1,6 @@
 package dev.trimtab.core.runtime.controller;
 
-/** How the server is as a whole. */
+/** The overall health of the server. */
 public enum Health {
     /** Every controller works. */
     UP,

@@ -45,7 +45,7 @@ public final class LogConsumer implements Controller {
 
     private Instant nextSave = Instant.MIN;
 
-    /** What is done with the transactions. Never called by two threads at a time, but for {@link #isUrgent}. */
+    /** Handles transactions. Never called by two threads at a time, but for {@link #isUrgent}. */
     public interface Handler {
         /** The transaction after which to begin if no position is stored. */
         long initialPosition();
@@ -100,7 +100,7 @@ public final class LogConsumer implements Controller {
         saved = known.orElse(-1L);
     }
 
-    /** Has the log read: now if that is {@linkplain Handler#isUrgent urgent}. Commits do that by themselves. */
+    /** Triggers a read of the log, at once if that is {@linkplain Handler#isUrgent urgent}. Commits do that by themselves. */
     public void wake() {
         if (handler.isUrgent() || deferred.incrementAndGet() % WAKE_EVERY == 0) {
             wakeUps.release();

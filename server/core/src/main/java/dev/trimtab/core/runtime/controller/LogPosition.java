@@ -6,7 +6,7 @@ import dev.trimtab.core.log.Numbering;
 import dev.trimtab.core.log.Table;
 import java.util.Optional;
 
-/** How far a {@link LogConsumer} has come: a record with the index of the last handled transaction, as decimal text. Thread-safe. */
+/** The position of a {@link LogConsumer}: a record with the index of the last handled transaction, as decimal text. Thread-safe. */
 public final class LogPosition {
     private final Table<Long> position;
     private final Numbering indexes;

@@ -136,7 +136,7 @@ public final class Supervised implements AutoCloseable {
         return cancelled.getCount() == 0;
     }
 
-    /** Tells the controller to stop after its present piece of work. Does not wait. */
+    /** Asks the controller to stop after its present work. Does not wait. */
     public void cancel() {
         cancelled.countDown();
     }

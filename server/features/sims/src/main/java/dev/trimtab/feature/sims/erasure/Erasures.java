@@ -62,7 +62,7 @@ public final class Erasures {
     private final SecretHolder holder;
 
     /**
-     * Where the secrets stood.
+     * The places that had the secrets.
      *
      * @param transactions their indexes, the newest first
      * @param drafts the change sets, change requests and workflow instances that had them, in words
