@@ -41,7 +41,7 @@ public final class Definition {
             Template input,
             Template output,
             List<EventFilter> triggers,
-            @Nullable Timetable timetable) {}
+            @Nullable Schedule schedule) {}
 
     /**
      * A node of a model that a definition names, as far as it is known without an input.
@@ -169,8 +169,8 @@ public final class Definition {
     }
 
     /** When an instance is started by time; null if time starts none. */
-    public @Nullable Timetable timetable() {
-        return document.timetable();
+    public @Nullable Schedule schedule() {
+        return document.schedule();
     }
 
     public List<Named> places() {

@@ -90,7 +90,7 @@ final class DefinitionReader {
                                 List.of("workflow", "runtime", "context"), () -> part(output, Set.of("as"), "as")))
                         .orElse(Template.SAME),
                 root.member("schedule").map(this::triggers).orElse(List.of()),
-                root.member("schedule").map(this::timetable).orElse(null));
+                root.member("schedule").map(this::schedule).orElse(null));
     }
 
     private String matching(Yaml object, String member, String pattern, String form) {
@@ -136,7 +136,7 @@ final class DefinitionReader {
         }
     }
 
-    private @Nullable Timetable timetable(Yaml schedule) {
+    private @Nullable Schedule schedule(Yaml schedule) {
         Yaml every = schedule.member("every").orElse(null);
         Yaml cron = schedule.member("cron").orElse(null);
         if (every != null && cron != null) {
@@ -144,7 +144,7 @@ final class DefinitionReader {
         }
         if (cron != null) {
             try {
-                return Timetable.At.parse(cron.text().orElse(""));
+                return Schedule.At.parse(cron.text().orElse(""));
             } catch (IllegalArgumentException e) {
                 faults.add(cron, String.valueOf(e.getMessage()));
             }
@@ -152,11 +152,11 @@ final class DefinitionReader {
         return every == null ? null : every(every);
     }
 
-    private Timetable every(Yaml every) {
+    private Schedule every(Yaml every) {
         Duration duration = faults.duration(every);
         if (duration.compareTo(Duration.ofSeconds(1)) < 0) {
             faults.add(every, "'every' is at least a second");
         }
-        return new Timetable.Every(duration);
+        return new Schedule.Every(duration);
     }
 }

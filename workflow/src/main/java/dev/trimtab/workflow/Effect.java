@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
     @JsonSubTypes.Type(value = Effect.Request.class, name = "request"),
     @JsonSubTypes.Type(value = Effect.Child.class, name = "child"),
     @JsonSubTypes.Type(value = Effect.Timer.class, name = "timer"),
-    @JsonSubTypes.Type(value = Effect.News.class, name = "news"),
+    @JsonSubTypes.Type(value = Effect.AwaitEvent.class, name = "news"),
     @JsonSubTypes.Type(value = Effect.Call.class, name = "call")
 })
 public sealed interface Effect {
@@ -126,5 +126,5 @@ public sealed interface Effect {
      *
      * @param places of the filters of the task, in their order
      */
-    record News(List<EventFilter.Place> places, Instant until) implements Effect {}
+    record AwaitEvent(List<EventFilter.Place> places, Instant until) implements Effect {}
 }

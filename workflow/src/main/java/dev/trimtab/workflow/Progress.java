@@ -231,7 +231,7 @@ final class Progress {
                 for (EventFilter event : listen.events()) {
                     places.add(event.place(seen));
                 }
-                await(new Effect.News(places, now.plus(listen.within())));
+                await(new Effect.AwaitEvent(places, now.plus(listen.within())));
             }
             case Task.Call call ->
                 await(Functions.effect(call.function(), call.with().of(seen), now, definition.dialect()));

@@ -91,7 +91,7 @@ class RebuiltEngineTest {
                                 .objectNode()
                                 .put("value", random.nextInt(100))
                                 .put("revision", 7);
-                    case Effect.News _ -> {
+                    case Effect.AwaitEvent _ -> {
                         var events = JsonNodeFactory.instance.arrayNode();
                         events.addObject().put("n", random.nextInt(100));
                         yield events;

@@ -17,7 +17,7 @@ final class AdapterActions {
 
     private AdapterActions() {}
 
-    /** Of several backends the first by name. While one has not said what it implements, a call is to be tried again. */
+    /** The first backend by name that implements it. Until a backend has listed its actions, a call fails as unavailable. */
     static Optional<ActionHandler> find(List<BackendController> backends, SchemaAction action) {
         for (BackendController controller : backends.stream()
                 .sorted(Comparator.comparing(one -> one.id().name()))

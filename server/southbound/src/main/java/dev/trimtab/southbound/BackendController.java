@@ -27,13 +27,13 @@ import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
 import dev.trimtab.southbound.reconcile.EffectQuery;
-import dev.trimtab.southbound.reconcile.Holdings;
 import dev.trimtab.southbound.reconcile.LateSets;
 import dev.trimtab.southbound.reconcile.Mastership;
 import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.reconcile.Releases;
 import dev.trimtab.southbound.reconcile.Results;
 import dev.trimtab.southbound.reconcile.SentRevisions;
+import dev.trimtab.southbound.reconcile.SentRevisionsByBackend;
 import dev.trimtab.southbound.reconcile.UnrestoredBackend;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.InitialSync;
@@ -64,13 +64,13 @@ final class BackendController implements Controller {
     private volatile @Nullable DriftWatch watch;
     private volatile @Nullable Previewer previewer;
 
-    /** What the controllers of all backends share. */
+    /** The services that the controllers of all backends share. */
     record Shared(
             ConfigStore store,
             Targets targets,
             Connector connector,
             Mastership mastership,
-            Holdings holdings,
+            SentRevisionsByBackend holdings,
             Results results,
             Releases releases,
             RevisionMarks marks,
@@ -129,7 +129,7 @@ final class BackendController implements Controller {
         return Optional.ofNullable(previewer).filter(Previewer::isOffered);
     }
 
-    /** False if it is known to drive a device, or an adapter that destroys nothing. Answers at once. */
+    /** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */
     boolean mayHaveEffects() {
         Previewer running = previewer;
         Backend.Features features =
@@ -137,7 +137,7 @@ final class BackendController implements Controller {
         return features.equals(Backend.Features.NONE) ? connection.adapter() != null : features.hasEffects();
     }
 
-    /** The adapter, once it has told its features. Waits only for one that is starting inside the server. */
+    /** The adapter, once it has announced its features. Waits only for one that is starting inside the server. */
     EffectQuery awaitAdapter(Duration longest) throws BackendRefusedException, BackendUnavailableException {
         long deadline = System.nanoTime() + longest.toNanos();
         try {
@@ -252,12 +252,12 @@ final class BackendController implements Controller {
         }
     }
 
-    /** What the backend may hold; null for a controller that was ended, which must not take it from the one that follows. */
+    /** The revisions that the backend may hold; null for an ended controller, which must not take them from its successor. */
     private synchronized @Nullable SentRevisions takeOver() {
         return backlog.isClosed() ? null : shared.holdings().take(id);
     }
 
-    /** A connection whose news wake the reconciler, and have the backend looked at. */
+    /** Opens a connection. Each change of its session wakes the reconciler and updates the observation. */
     private Backend connect() {
         var backend = new AtomicReference<Backend>();
         var observation = shared.targets()

@@ -1,13 +1,13 @@
 package dev.trimtab.southbound;
 
 /**
- * What a change would do at one system behind a backend.
+ * The preview of a change at one system behind a backend.
  *
  * @param system empty where the backend as a whole is meant
  * @param text for people: the difference, or the reason for another outcome
  */
 public record BackendPreview(String backend, String system, Outcome outcome, String text) {
-    /** What the text is. */
+    /** The meaning of the text. */
     public enum Outcome {
         CHANGE,
         REFUSED,

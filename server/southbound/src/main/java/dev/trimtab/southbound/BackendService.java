@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What people may do with backends: wait for them, see and settle drift, and import. Every edge calls it. Thread-safe. */
+/** The users' operations on backends: wait for results, show and resolve drift, and import. Every edge calls it. Thread-safe. */
 public final class BackendService {
     private static final Duration RETRY = Duration.ofSeconds(2);
 
@@ -51,7 +51,7 @@ public final class BackendService {
     }
 
     /**
-     * What a transaction's backends have answered in time.
+     * The results that a transaction's backends gave in time.
      *
      * @param isComplete whether every target with a backend has a result
      */
@@ -66,7 +66,7 @@ public final class BackendService {
     }
 
     /**
-     * Waits for the backends of a transaction. When the server stops, the wait ends without results; the transaction stands.
+     * Waits for the backends of a transaction. When the server stops, the wait ends without results; the transaction stays committed.
      *
      * @param undoing who wants the whole transaction undone if a backend refuses it; null if it is to stay
      * @throws dev.trimtab.engine.failure.FailureException with {@code Refused} when it was to be undone
@@ -100,8 +100,8 @@ public final class BackendService {
     public record VisibleDrift(Instant checked, List<Edit> edits, boolean isCut) {}
 
     /**
-     * What a target's adapters would do for the change of a dry run. Nothing unless the principal may read the whole target: a preview
-     * cannot be cut by paths.
+     * The previews of a dry run from a target's adapters. Empty unless the principal may read the whole target: a preview cannot be cut by
+     * paths.
      */
     public List<BackendPreview> previews(Principal principal, TargetId target, TargetChange change, boolean isUndo) {
         boolean seesAll = backends.drives(target)
@@ -159,7 +159,7 @@ public final class BackendService {
     }
 
     /**
-     * What an import would take and what it would leave.
+     * The preview of an import: the nodes that it takes and those that it leaves out.
      *
      * @param json the configuration, with secrets masked as everywhere
      */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is known of the targets' backends, whoever asks. {@link BackendService} adds rights and transactions. */
+/** The targets' backends, without access control. {@link BackendService} adds rights and transactions. */
 public interface Backends {
     /** Whether the target has a backend, which is kept as the configuration says. */
     boolean drives(TargetId target);
@@ -48,12 +48,12 @@ public interface Backends {
     /** An import is committed, or had nothing to change. What an adapter has refused is sent again now; no drift is corrected. */
     default void imported(TargetId target) {}
 
-    /** What the target's adapters say is not sent as it is written; empty for devices, and until an adapter has answered. */
+    /** The adapters' remarks on values that they do not send as written; empty for devices, and until an adapter has answered. */
     default Optional<List<Remark>> remarks(TargetId target) {
         return Optional.empty();
     }
 
-    /** Those of them that should have an effect. No adapter is asked now. */
+    /** The remarks on values that should have an effect. Does not call an adapter. */
     default Optional<List<Remark>> notInEffect(TargetId target) {
         return Optional.empty();
     }
@@ -66,12 +66,12 @@ public interface Backends {
     List<TargetResult> awaitResults(long index, Map<TargetId, Revision> revisions, Duration wait)
             throws InterruptedException;
 
-    /** What carries out an action at the target's adapters. Does not block. */
+    /** The handler of an action at the target's adapters. Does not block. */
     default Optional<ActionHandler> action(TargetId target, SchemaAction action) {
         return Optional.empty();
     }
 
-    /** What the target's adapters would do for the change of a dry run. Only for somebody who may read all of the target. */
+    /** The previews of a dry run from the target's adapters. Only for a user who may read all of the target. */
     default List<BackendPreview> previews(TargetId target, TargetChange change, boolean isUndo) {
         return List.of();
     }
@@ -81,13 +81,13 @@ public interface Backends {
         return "";
     }
 
-    /** How a transaction stands at each backend of a target; nothing for a target that has no named backend. */
+    /** The status of a transaction at each backend of a target; nothing for a target that has no named backend. */
     default List<Standing> standings(long index, TargetId target, Revision revision) {
         return List.of();
     }
 
     /**
-     * How a transaction stands at one backend.
+     * The status of a transaction at one backend.
      *
      * @param status empty while the backend has not answered
      */

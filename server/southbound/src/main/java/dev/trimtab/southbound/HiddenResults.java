@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Tells a caller what became of the output of services, without the backends' reasons.
- * The results of targets that do not exist for the caller count for the first target that the command itself changed.
+ * Gives a caller the results for the output of services, without the backends' reasons. The results of targets that do not exist for the
+ * caller count for the first target that the command itself changed.
  */
 record HiddenResults(CommitResult commit) {
     private static final String REFUSAL =

@@ -97,7 +97,7 @@ public final class RecentSnapshots {
         });
     }
 
-    /** Those of which the store says now that a backend may hold something. */
+    /** The snapshots that a backend may hold, according to the store. */
     public synchronized List<TargetSnapshot> held() {
         List<TargetSnapshot> found = new ArrayList<>();
         store.heldOfTargets()

@@ -24,7 +24,7 @@ public final class UnrestoredTargets {
 
     private final Consumer<TargetId> onChange;
 
-    /** @param onChange told of a target that has been marked or released */
+    /** @param onChange called with a target that has been marked or released */
     public UnrestoredTargets(RecordStore store, Consumer<TargetId> onChange) {
         this.reasons = new Table<>(store, "unrestored/", Codec.TEXT);
         this.onChange = onChange;
@@ -43,7 +43,10 @@ public final class UnrestoredTargets {
         return all;
     }
 
-    /** What marks a target in the transaction that adds it. If the target exists already, call {@link #marked} after the commit. */
+    /**
+     * The record change that marks a target in the transaction that adds it. If the target exists already, call {@link #marked} after the
+     * commit.
+     */
     public RecordChange marking(TargetId target, String reason) {
         return reasons.change(target.value(), shortened(reason));
     }

@@ -94,7 +94,7 @@ final class EditedTree {
 
         Supplier<String> shown = () -> "model %s, edit %d: %s%nof %s".formatted(judge.model(), seed, change, document);
         assertThat(Set.copyOf(incremental.violations())).as(shown).isEqualTo(Set.copyOf(full.violations()));
-        assertThat(incremental.withered()).as(shown).isEqualTo(full.withered());
+        assertThat(incremental.falseWhenNodes()).as(shown).isEqualTo(full.falseWhenNodes());
         if (full.violations().isEmpty()) {
             keep(candidate, incremental.indexes());
         }

@@ -74,7 +74,7 @@ public final class ChangeHandler implements LogConsumer.Handler {
         for (Instances.Kept kept : instances.all()) {
             Instance instance = kept.instance();
             State.Pending pending = instance.state().pending();
-            if (pending != null && pending.effect() instanceof Effect.News wanted) {
+            if (pending != null && pending.effect() instanceof Effect.AwaitEvent wanted) {
                 boolean isNew = parts.store().indexes().count(instance.heard(), position) < REDELIVERED;
                 runner.listeners().add(instance.id(), wanted.places(), isNew ? instance.heard() : position);
             }

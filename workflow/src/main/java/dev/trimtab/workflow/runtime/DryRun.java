@@ -100,7 +100,7 @@ final class DryRun {
                 assumed.add("workflow " + child.workflow() + " succeeds without an output");
                 yield Engine.Answer.of(NullNode.getInstance());
             }
-            case Effect.News _ -> {
+            case Effect.AwaitEvent _ -> {
                 assumed.add("an event comes that says nothing");
                 yield Engine.Answer.of(JsonNodeFactory.instance.arrayNode());
             }

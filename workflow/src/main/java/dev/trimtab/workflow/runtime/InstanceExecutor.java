@@ -146,7 +146,7 @@ final class InstanceExecutor {
 
     /** Goes on with the first event of a transaction that it waits for; false if there is none. */
     boolean hear(long transaction, Changes.Events events) {
-        var wanted = (Effect.News) Objects.requireNonNull(state.pending()).effect();
+        var wanted = (Effect.AwaitEvent) Objects.requireNonNull(state.pending()).effect();
         for (int i = 0; i < wanted.places().size(); i++) {
             for (JsonNode event : events.at(wanted.places().get(i), workflow)) {
                 if (engine.accepts(state, i, event)) {
@@ -171,7 +171,7 @@ final class InstanceExecutor {
             return true;
         }
         Instance next = before.with(state, now());
-        if (state.pending() != null && state.pending().effect() instanceof Effect.News) {
+        if (state.pending() != null && state.pending().effect() instanceof Effect.AwaitEvent) {
             next = next.heard(Math.max(before.heard(), known));
         }
         Instances.Encoded encoded = instances.encode(next);
@@ -225,7 +225,7 @@ final class InstanceExecutor {
                             : sleep(timer.until());
                 case Effect.Approval approval ->
                     expect(approval.until(), "nobody of " + approval.group() + " answered in time");
-                case Effect.News news -> {
+                case Effect.AwaitEvent news -> {
                     news.places().forEach(place -> Configurations.path(place.path()));
                     Instance instance = kept.instance();
                     runner.listeners()

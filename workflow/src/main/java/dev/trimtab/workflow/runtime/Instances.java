@@ -12,9 +12,9 @@ import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.StoredRecord;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.workflow.Schedule;
 import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.StateFormat;
-import dev.trimtab.workflow.Timetable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -219,16 +219,16 @@ public final class Instances {
         return !isRunning && commit(List.of(record.removal()));
     }
 
-    /** When a workflow is started next by time; empty if that is not known for this timetable. */
-    Optional<Instant> due(String workflow, Timetable timetable) {
+    /** When a workflow is started next by time; empty if that is not known for this schedule. */
+    Optional<Instant> due(String workflow, Schedule schedule) {
         return times.get(workflow)
                 .map(text -> text.split(" ", 2))
-                .filter(parts -> parts.length == 2 && parts[1].equals(timetable.toString()))
+                .filter(parts -> parts.length == 2 && parts[1].equals(schedule.toString()))
                 .map(parts -> Instant.parse(parts[0]));
     }
 
-    RecordChange dueAt(String workflow, Timetable timetable, Instant time) {
-        return times.change(workflow, time + " " + timetable);
+    RecordChange dueAt(String workflow, Schedule schedule, Instant time) {
+        return times.change(workflow, time + " " + schedule);
     }
 
     /** What puts a later state in the place of an instance; the end of one frees its key. */

@@ -320,7 +320,7 @@ final class Runner implements Controller, AutoCloseable {
         State.Pending pending = instance.state().pending();
         return instance.state().status() == State.Status.RUNNING
                 && pending != null
-                && pending.effect() instanceof Effect.News;
+                && pending.effect() instanceof Effect.AwaitEvent;
     }
 
     /**

@@ -10,7 +10,7 @@ import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.EventFilter;
 import dev.trimtab.workflow.ProblemException;
-import dev.trimtab.workflow.Timetable;
+import dev.trimtab.workflow.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -160,7 +160,7 @@ final class Triggers {
         RuntimeException failure = null;
         for (Workflow workflow : definitions.startable()) {
             try {
-                if (workflow.definition().timetable() != null) {
+                if (workflow.definition().schedule() != null) {
                     lookAtTime(workflow);
                 }
             } catch (RuntimeException e) {
@@ -180,13 +180,13 @@ final class Triggers {
     }
 
     private void lookAtTime(Workflow workflow) {
-        Timetable timetable = Objects.requireNonNull(workflow.definition().timetable());
+        Schedule schedule = Objects.requireNonNull(workflow.definition().schedule());
         Instant now = parts.clock().instant();
-        Instant due = instances.due(workflow.name(), timetable).orElse(null);
+        Instant due = instances.due(workflow.name(), schedule).orElse(null);
         if (due == null) {
-            instances.commit(List.of(instances.dueAt(workflow.name(), timetable, timetable.next(now))));
+            instances.commit(List.of(instances.dueAt(workflow.name(), schedule, schedule.next(now))));
         } else if (!due.isAfter(now)) {
-            RecordChange next = instances.dueAt(workflow.name(), timetable, timetable.next(now));
+            RecordChange next = instances.dueAt(workflow.name(), schedule, schedule.next(now));
             String id = workflow.name() + "-" + due.getEpochSecond();
             if (!runner.begin(
                     id,

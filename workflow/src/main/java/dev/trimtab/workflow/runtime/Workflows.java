@@ -183,8 +183,8 @@ public final class Workflows implements AutoCloseable {
     }
 
     /** Follows the instances that {@code principal} may see. */
-    public InstanceNews news(Principal principal) {
-        return new InstanceNews(instances, runner::turns, () -> access.visibleTo(principal));
+    public InstanceUpdates news(Principal principal) {
+        return new InstanceUpdates(instances, runner::turns, () -> access.visibleTo(principal));
     }
 
     static FailureException notFound(String id) {

@@ -8,11 +8,11 @@ import java.time.Duration;
  * How patient the adapter is with the cores and user planes.
  *
  * @param requestTimeout longest wait for one answer
- * @param attemptsMax most attempts at one write that fails in passing, 1 or more
+ * @param attemptsMax most attempts at one write after transient errors, 1 or more
  * @param retryPause pause before the second attempt; doubles with each further one
  * @param checkInterval how often the cores are asked what they hold
- * @param userPlaneRefresh how old a message must be before it is repeated to a backend that does not say whether it has it: to a user
- *     plane, and to a core whose subscribers got their SIM keys after their group
+ * @param userPlaneRefresh resend interval for write-only objects: at a user
+ *     plane, and at a core whose subscribers got their SIM keys after their group
  * @param settleTime how long a client may take to repeat what was accepted in part, before the part is taken back
  * @param timeoutPerSubscriber added to the request timeout for each subscriber that a write makes the core provision or remove
  */
@@ -57,11 +57,6 @@ public record SdCoreSettings(
     public SdCoreSettings withCheckInterval(Duration interval) {
         return new SdCoreSettings(
                 requestTimeout, attemptsMax, retryPause, interval, userPlaneRefresh, settleTime, timeoutPerSubscriber);
-    }
-
-    public SdCoreSettings withUserPlaneRefresh(Duration interval) {
-        return new SdCoreSettings(
-                requestTimeout, attemptsMax, retryPause, checkInterval, interval, settleTime, timeoutPerSubscriber);
     }
 
     public SdCoreSettings withSettleTime(Duration time) {

@@ -10,7 +10,7 @@ import dev.trimtab.api.rest.workflow.WorkflowJson;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.queries.event.Event;
-import dev.trimtab.workflow.runtime.InstanceNews;
+import dev.trimtab.workflow.runtime.InstanceUpdates;
 import java.util.OptionalLong;
 
 /** Events as server-sent events have them: a name, JSON, and for what has a place in the log an id to go on from. */
@@ -37,17 +37,17 @@ final class EventJson {
         };
     }
 
-    static String name(InstanceNews.News news) {
+    static String name(InstanceUpdates.News news) {
         return switch (news) {
-            case InstanceNews.News.Changed _ -> "workflow-instance";
-            case InstanceNews.News.Gone _ -> "workflow-instance-gone";
+            case InstanceUpdates.News.Changed _ -> "workflow-instance";
+            case InstanceUpdates.News.Gone _ -> "workflow-instance-gone";
         };
     }
 
-    static ObjectNode data(InstanceNews.News news) {
+    static ObjectNode data(InstanceUpdates.News news) {
         return switch (news) {
-            case InstanceNews.News.Changed(var instance) -> WorkflowJson.summary(instance);
-            case InstanceNews.News.Gone(String id) -> Json.object().put("id", id);
+            case InstanceUpdates.News.Changed(var instance) -> WorkflowJson.summary(instance);
+            case InstanceUpdates.News.Gone(String id) -> Json.object().put("id", id);
         };
     }
 

@@ -10,7 +10,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.queries.event.Event;
 import dev.trimtab.queries.event.EventReader;
 import dev.trimtab.queries.event.Events;
-import dev.trimtab.workflow.runtime.InstanceNews;
+import dev.trimtab.workflow.runtime.InstanceUpdates;
 import dev.trimtab.workflow.runtime.Workflows;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -69,7 +69,7 @@ final class EventResource {
     /** Nothing may be thrown from here on: it would be written into the stream. */
     private void follow(Context ctx, Principal principal, EventReader reader) {
         var client = ClientPresence.of(ctx);
-        InstanceNews instances = workflows.news(principal);
+        InstanceUpdates instances = workflows.news(principal);
         try {
             EventStream stream = EventStream.begin(ctx);
             long sent = System.nanoTime();
@@ -78,7 +78,7 @@ final class EventResource {
                 if (!session.isStill(ctx, principal)) {
                     return;
                 }
-                List<InstanceNews.News> steps = instances.next();
+                List<InstanceUpdates.News> steps = instances.next();
                 if (!news.isEmpty() || !steps.isEmpty() || System.nanoTime() - sent > heartbeat.toNanos()) {
                     steps.forEach(step -> stream.add(EventJson.name(step), EventJson.data(step)));
                     send(news, reader.position(), stream);

@@ -84,14 +84,14 @@ public final class Device {
                     .forEach(one -> TreeEdits.merge(
                             draft, model, PathResolver.resolve(model, one.path()), decode(one.path(), one.json())));
         });
-        for (Set<Instance> gone = withered(); !gone.isEmpty(); gone = withered()) {
+        for (Set<Instance> gone = falseWhenNodes(); !gone.isEmpty(); gone = falseWhenNodes()) {
             Set<Instance> all = gone;
             change(draft -> all.forEach(at -> TreeEdits.delete(draft, at)));
         }
     }
 
-    private Set<Instance> withered() {
-        return served.validator().validateAll(root()).withered();
+    private Set<Instance> falseWhenNodes() {
+        return served.validator().validateAll(root()).falseWhenNodes();
     }
 
     private NormalizedNode decode(Path path, byte[] json) {

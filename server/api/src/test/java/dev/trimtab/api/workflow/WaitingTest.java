@@ -72,7 +72,7 @@ final class WaitingTest {
                         .instances(Configured.ANN, one -> one.workflow().equals("child"))
                         .size()
                 == 1);
-        awaitEffect(parent + ".1", Effect.News.class);
+        awaitEffect(parent + ".1", Effect.AwaitEvent.class);
         server.put(Configured.ACME, "/traffic-class[traffic-class-id=a]", "{\"qci\": 1}");
 
         assertThat(end(parent, State.Status.COMPLETED).data().at("/0/target").asText())

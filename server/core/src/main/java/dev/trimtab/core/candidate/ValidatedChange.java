@@ -46,7 +46,7 @@ record ValidatedChange(
             AnnotationSweep sweep = AnnotationSweep.of(served.model(), tip.getRootNode());
             int before = gone.size();
             gone.addAll(sweep.orphans());
-            verdict.withered().stream()
+            verdict.falseWhenNodes().stream()
                     .filter(at -> !at.schema().isKey() && !payload.names(at.id()))
                     .forEach(gone::add);
             if (gone.size() == before || round == ROUNDS_MAX) {

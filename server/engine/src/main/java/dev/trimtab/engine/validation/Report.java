@@ -24,7 +24,7 @@ final class Report {
 
     private final Predicate<Violation> wanted;
     private final List<Violation> violations = new ArrayList<>();
-    private final Set<XNode> withered = new LinkedHashSet<>();
+    private final Set<XNode> falseWhenNodes = new LinkedHashSet<>();
     private final List<Link> links = new ArrayList<>();
 
     Report() {
@@ -63,7 +63,7 @@ final class Report {
 
     /** Reports a stored node that may not exist. */
     void addWithered(XNode node, String message) {
-        withered.add(node);
+        falseWhenNodes.add(node);
         add(node, "when", message, null);
     }
 
@@ -73,10 +73,10 @@ final class Report {
 
     /** Violations by path, then rule, then message: the same whatever the order of the checks. */
     Verdict toVerdict(ConstraintIndexes indexes) {
-        if (violations.isEmpty() && withered.isEmpty()) {
+        if (violations.isEmpty() && falseWhenNodes.isEmpty()) {
             return new Verdict(List.of(), Set.of(), indexes, links);
         }
-        Set<Instance> topmost = withered.stream()
+        Set<Instance> topmost = falseWhenNodes.stream()
                 .filter(node -> !isBelowWithered(node))
                 .map(Paths::instance)
                 .collect(Collectors.toUnmodifiableSet());
@@ -85,7 +85,7 @@ final class Report {
 
     private boolean isBelowWithered(XNode node) {
         for (XNode at = node.parent(); at != null; at = at.parent()) {
-            if (withered.contains(at)) {
+            if (falseWhenNodes.contains(at)) {
                 return true;
             }
         }

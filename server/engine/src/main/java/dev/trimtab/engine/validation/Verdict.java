@@ -9,16 +9,17 @@ import java.util.Set;
  * What is to be said of a configuration; immutable.
  *
  * @param violations sorted by path, rule and message; at most {@link Validator#VIOLATIONS_MAX}; empty if the configuration is valid
- * @param withered every stored node whose {@code when} is not true and that no other of these contains, however many; each is
+ * @param falseWhenNodes every stored node whose {@code when} is not true and that no other of these contains, however many; each is
  *     among the violations too. Who finds that nobody wrote them in this change may delete them and ask again (RFC 7950 section
  *     8.2)
  * @param indexes what is known about the tree that was validated
  * @param links the references to other targets that the change touches; the caller checks that their entries exist
  */
-public record Verdict(List<Violation> violations, Set<Instance> withered, ConstraintIndexes indexes, List<Link> links) {
+public record Verdict(
+        List<Violation> violations, Set<Instance> falseWhenNodes, ConstraintIndexes indexes, List<Link> links) {
     public Verdict {
         violations = List.copyOf(violations);
         links = List.copyOf(links);
-        withered = Set.copyOf(withered);
+        falseWhenNodes = Set.copyOf(falseWhenNodes);
     }
 }

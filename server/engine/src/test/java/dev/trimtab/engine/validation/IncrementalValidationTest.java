@@ -60,7 +60,7 @@ class IncrementalValidationTest {
             assertThat(incremental.violations())
                     .as("seed %d, edit %d: %s", seed, i, modification)
                     .isEqualTo(full.violations());
-            assertThat(incremental.withered()).isEqualTo(full.withered());
+            assertThat(incremental.falseWhenNodes()).isEqualTo(full.falseWhenNodes());
             assertThat(incremental.indexes().holdsTheSame(full.indexes()))
                     .as("the indexes, seed %d, edit %d", seed, i)
                     .isTrue();

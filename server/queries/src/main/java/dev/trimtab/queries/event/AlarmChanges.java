@@ -14,7 +14,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 
-/** The entries of the alarm list that differ from what one principal was told last, at most once a second. Not thread-safe. */
+/** The alarms that changed since the last event to one principal, at most once a second. Not thread-safe. */
 final class AlarmChanges {
     private static final Path ALARMS = Path.parse("/system/alarms");
     private static final int EDITS_MAX = 100;
@@ -39,7 +39,7 @@ final class AlarmChanges {
                 .orElse(null));
     }
 
-    /** Whether something is held back, so that it is worth to look again soon. */
+    /** Whether an event is held back, so that the reader should poll again soon. */
     boolean areExpected() {
         return !present().isSame(told);
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The change sets of one principal, compared with what it was told last. Not thread-safe. */
+/** Finds the changes to one principal's change sets. Not thread-safe. */
 final class Drafts {
     private final ChangeSets changeSets;
     private final Principal owner;
@@ -19,7 +19,7 @@ final class Drafts {
         this.owner = owner;
     }
 
-    /** Tells of every change set that is not as it was told last; of all at the first call. */
+    /** Reports each change set that changed since the last call; all of them at the first call. */
     void news(List<Event> events) {
         Map<String, Long> present = changeSets.versions(owner);
         if (present.equals(told)) {

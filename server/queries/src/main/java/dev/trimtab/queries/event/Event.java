@@ -18,10 +18,10 @@ public sealed interface Event {
     /** A transaction, in the order of the log. It comes once, after its changes can be read, and without them. */
     record Committed(History.Entry entry) implements Event {}
 
-    /** Transactions up to {@code transaction} cannot be told; what was read before has to be read again. */
+    /** The events up to {@code transaction} are lost, so the client has to read everything again. */
     record Missed(long transaction) implements Event {}
 
-    /** What a backend answered to one of the newest transactions. */
+    /** A backend's result for one of the newest transactions. */
     record Answered(TargetResult result) implements Event {}
 
     /**
@@ -37,7 +37,7 @@ public sealed interface Event {
     /**
      * The state that a target's backend reports has changed.
      *
-     * @param more whether more has changed than is told
+     * @param more whether more has changed than the event lists
      */
     record Reported(TargetId target, Instant time, List<Edit> edits, boolean more) implements Event {}
 
@@ -53,6 +53,6 @@ public sealed interface Event {
     /** A change set of the principal was committed or discarded, or has expired. */
     record ChangeSetGone(String id) implements Event {}
 
-    /** Everything that is so was told: whatever was not named is not there. What comes now is news after {@code transaction}. */
+    /** The initial state is complete. The events that follow are changes after {@code transaction}. */
     record Ready(long transaction) implements Event {}
 }

@@ -14,13 +14,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells one principal first how everything is, then what happens.
+ * Gives one principal the present state, and then its changes.
  *
- * <p>Nothing is kept for a reader that is slow: transactions wait in the log, and of what has changed several times it hears the end only.
- * Not thread-safe.
+ * <p>Nothing is buffered for a slow reader: transactions wait in the log, and of other changes it gets only the last. Not thread-safe.
  */
 public final class EventReader implements AutoCloseable {
-    /** News that come within this time come together. */
+    /** Events within this time are sent together. */
     private static final Duration PACE = Duration.ofMillis(100);
 
     private final WakeUp news = new WakeUp();
@@ -28,7 +27,7 @@ public final class EventReader implements AutoCloseable {
     private final Reports reports;
     private final AlarmChanges alarms;
     private final Drafts drafts;
-    private final Answers answers;
+    private final RecentResults answers;
     private final History history;
     private final Principal principal;
     private final LogReader log;
@@ -53,10 +52,10 @@ public final class EventReader implements AutoCloseable {
         this.reports = new Reports(sources.reads(), principal);
         this.alarms = new AlarmChanges(sources, principal);
         this.drafts = new Drafts(sources.changeSets(), principal);
-        this.answers = new Answers(sources.history().outcomes());
+        this.answers = new RecentResults(sources.history().outcomes());
         this.history = sources.history();
         this.principal = principal;
-        this.log = new LogReader(sources, principal, indexes.plus(known, -Answers.WATCHED_MAX));
+        this.log = new LogReader(sources, principal, indexes.plus(known, -RecentResults.WATCHED_MAX));
         ChangeFeed.Cursor cursor = sources.reads().feed().open();
         this.status = new Status(sources, principal, cursor);
         TransactionLog.Watch watch = sources.store().watch(news::call);
@@ -69,9 +68,9 @@ public final class EventReader implements AutoCloseable {
     }
 
     /**
-     * What is new; how everything is at the first call.
+     * The new events; the whole state at the first call.
      *
-     * @param wait after which it returns at the latest; it may return earlier without news
+     * @param wait the longest wait; it may return earlier without events
      * @throws dev.trimtab.engine.failure.FailureException with {@code Unavailable} when the server stops
      */
     public List<Event> next(Duration wait) throws InterruptedException {
@@ -115,7 +114,7 @@ public final class EventReader implements AutoCloseable {
         return history.seen(principal, result);
     }
 
-    /** Transactions that the principal knows are read for the answers to them. */
+    /** Reads the transactions that the principal knows, to watch their results. */
     private void readLog(List<Event> answered, List<Event> committed) {
         answers.news().forEach(result -> answered.add(new Event.Answered(seen(result))));
         List<Transaction> next = log.next();

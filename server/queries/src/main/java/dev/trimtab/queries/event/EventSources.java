@@ -10,10 +10,10 @@ import dev.trimtab.reviews.changeset.ChangeSets;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Where events come from.
+ * The sources of events.
  *
  * @param decoding held by the reader that decodes a transaction
- * @param texts what the readers were told, each text once
+ * @param texts interns the texts that readers remember
  */
 record EventSources(
         ConfigStore store,

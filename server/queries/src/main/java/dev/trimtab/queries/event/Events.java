@@ -44,7 +44,7 @@ public final class Events {
     /**
      * Begins to read; the reader has to be closed.
      *
-     * @param last index of the last transaction that the principal knows of; empty for news only
+     * @param last index of the last transaction that the principal knows of; empty for new events only
      * @throws FailureException with {@code Throttled} when there are too many readers
      */
     public EventReader open(Principal principal, OptionalLong last) {

@@ -76,7 +76,7 @@ final class LogReader {
         }
     }
 
-    /** Whoever hears of a transaction can read at once what it changed. A target that is not there was removed since. */
+    /** A client can read a transaction's changes as soon as it gets the event. A missing target has been removed since. */
     private boolean isShown(CommittedTransaction committed) {
         return committed.revisions().entrySet().stream()
                 .allMatch(entry -> sources.targets()

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the backends report that differs from what one principal was told last, about once a second. Of a value that has changed often it
- * hears the newest. Not thread-safe.
+ * The reported state that changed since the last event to one principal, about once a second, with the newest value of each leaf. Not
+ * thread-safe.
  */
 final class Reports {
     /** How long a report may wait at most. */
@@ -34,7 +34,7 @@ final class Reports {
         this.principal = principal;
     }
 
-    /** Whether any target has a backend, so that it is worth to look again soon. */
+    /** Whether any target has a backend, so that the reader should poll again soon. */
     boolean areExpected() {
         return !told.isEmpty();
     }

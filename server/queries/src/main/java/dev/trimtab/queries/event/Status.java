@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * How the targets and models are that one principal may see, compared with what it was told last.
+ * Finds the changes to the status of the targets and models that one principal may see.
  *
- * <p>The feed says where to look, never what to tell. Who falls behind the feed looks everywhere. Not thread-safe.
+ * <p>The feed only selects what to compare. A reader that falls behind the feed compares everything. Not thread-safe.
  */
 final class Status {
     private static final Path TARGETS = Path.parse("/system/targets/target[name=*]");
@@ -48,7 +48,7 @@ final class Status {
         this.principal = principal;
     }
 
-    /** Tells of every target and model that is not as it was told last. */
+    /** Reports each target and model whose status has changed. */
     void everything(List<Event> events) {
         cursor.moveTo(sources.reads().feed().last()); // before anything is looked at, so that no change is missed
         Set<TargetId> allTargets = new TreeSet<>(targets.keySet());
@@ -61,11 +61,11 @@ final class Status {
         allModels.forEach(model -> look(model, events));
     }
 
-    /** Tells what the feed has news of. */
+    /** Reports the targets and models that the feed's changes concern. */
     void news(List<Event> events) throws InterruptedException {
         switch (cursor.next(Duration.ZERO)) {
             case ChangeFeed.Batch.Changes(var changes) -> {
-                var touched = new Touched(changes);
+                var touched = new AffectedStatus(changes);
                 if (touched.everything()) {
                     everything(events);
                     return;
@@ -147,7 +147,7 @@ final class Status {
         return sources.texts().intern(model.id() + state.orElse(""));
     }
 
-    /** Whether a target is just being added or removed, so that it is worth to look again soon. */
+    /** Whether a target is being added or removed, so that the reader should poll again soon. */
     boolean isUnsettled() {
         return !unsettled.isEmpty();
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Wakes a reader that waits for news; a call that comes while it looks around is not lost. Thread-safe. */
+/** Wakes a reader that waits for events. A call that comes while the reader is busy is not lost. Thread-safe. */
 final class WakeUp {
     private final Semaphore calls = new Semaphore(0);
 

@@ -1,6 +1,5 @@
 /**
- * What happens, for those who follow it from outside: transactions from the log, without a gap, and of targets, models and backends how
- * they are now.
+ * Events for clients: every transaction from the log, and the present status of targets, models and backends.
  *
  * <p>Each reader has the eyes of one principal. It reads at its own pace and nothing waits for it.
  */

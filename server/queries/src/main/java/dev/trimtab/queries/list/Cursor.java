@@ -17,7 +17,7 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdent
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
 /**
- * Where a page ended: the next one begins after it, also if the entry there is gone by then.
+ * The end of a page. The next page begins after it, also if that entry has been deleted.
  *
  * @param position of the entry that was the last one, among all of the list
  * @param value that the list was sorted by; null if the entry had none

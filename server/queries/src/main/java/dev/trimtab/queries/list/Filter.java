@@ -5,7 +5,7 @@ import dev.trimtab.engine.type.LeafType;
 import java.util.Locale;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
-/** Says which entries of a list are wanted, by the values of their leaves. A leaf that the reader may not see has no value. */
+/** Selects entries of a list by the values of their leaves. A leaf that the reader may not see has no value. */
 public sealed interface Filter {
 
     /**
@@ -17,12 +17,12 @@ public sealed interface Filter {
         return new FilterParser(list, text).filter();
     }
 
-    boolean matches(Sight sight, DataContainerNode entry);
+    boolean matches(VisibleList sight, DataContainerNode entry);
 
     /** Both hold. */
     record And(Filter left, Filter right) implements Filter {
         @Override
-        public boolean matches(Sight sight, DataContainerNode entry) {
+        public boolean matches(VisibleList sight, DataContainerNode entry) {
             return left.matches(sight, entry) && right.matches(sight, entry);
         }
     }
@@ -30,7 +30,7 @@ public sealed interface Filter {
     /** One of them holds, or both. */
     record Or(Filter left, Filter right) implements Filter {
         @Override
-        public boolean matches(Sight sight, DataContainerNode entry) {
+        public boolean matches(VisibleList sight, DataContainerNode entry) {
             return left.matches(sight, entry) || right.matches(sight, entry);
         }
     }
@@ -38,7 +38,7 @@ public sealed interface Filter {
     /** It does not hold. */
     record Not(Filter negated) implements Filter {
         @Override
-        public boolean matches(Sight sight, DataContainerNode entry) {
+        public boolean matches(VisibleList sight, DataContainerNode entry) {
             return !negated.matches(sight, entry);
         }
     }
@@ -46,15 +46,15 @@ public sealed interface Filter {
     /** The leaf has a value. */
     record Present(LeafPath leaf) implements Filter {
         @Override
-        public boolean matches(Sight sight, DataContainerNode entry) {
+        public boolean matches(VisibleList sight, DataContainerNode entry) {
             return leaf.any(sight, entry, _ -> true);
         }
     }
 
-    /** A value of the leaf stands to another one in the way that the comparison says. */
+    /** A value of the leaf satisfies a comparison with a given value. */
     record Compares(LeafPath leaf, Comparison comparison, LeafValue with) implements Filter {
         @Override
-        public boolean matches(Sight sight, DataContainerNode entry) {
+        public boolean matches(VisibleList sight, DataContainerNode entry) {
             LeafType type = leaf.leaf().type();
             return leaf.any(
                     sight,
@@ -63,7 +63,7 @@ public sealed interface Filter {
         }
     }
 
-    /** How two values may stand to each other. */
+    /** A comparison operator. */
     enum Comparison {
         EQUAL,
         LESS,
@@ -90,7 +90,7 @@ public sealed interface Filter {
      */
     record Contains(LeafPath leaf, String part, boolean atTheBeginning) implements Filter {
         @Override
-        public boolean matches(Sight sight, DataContainerNode entry) {
+        public boolean matches(VisibleList sight, DataContainerNode entry) {
             LeafType type = leaf.leaf().type();
             return leaf.any(sight, entry, value -> {
                 String text = type.canonical(value).toLowerCase(Locale.ROOT);

@@ -65,14 +65,14 @@ record LeafPath(List<SchemaNode> steps) {
     }
 
     /** Whether {@code test} holds for one of the values that {@code sight} shows in an entry. */
-    boolean any(Sight sight, DataContainerNode entry, Predicate<Object> test) {
+    boolean any(VisibleList sight, DataContainerNode entry, Predicate<Object> test) {
         Path path = sight.seesEverything() ? null : sight.path(entry);
         return new Search(sight, test).below(entry, 0, path, sight.id(entry));
     }
 
     /** One value; null if there is none. */
     @Nullable
-    Object first(Sight sight, DataContainerNode entry) {
+    Object first(VisibleList sight, DataContainerNode entry) {
         var found = new Object[1];
         any(sight, entry, value -> {
             found[0] = value;
@@ -82,16 +82,16 @@ record LeafPath(List<SchemaNode> steps) {
     }
 
     private final class Search {
-        private final Sight sight;
+        private final VisibleList sight;
         private final Predicate<Object> test;
 
-        private Search(Sight sight, Predicate<Object> test) {
+        private Search(VisibleList sight, Predicate<Object> test) {
             this.sight = sight;
             this.test = test;
         }
 
         /**
-         * Looks below a node.
+         * Searches below a node.
          *
          * @param parent null for a container that only defaults make exist
          * @param path of the parent; null if nothing is hidden
@@ -130,7 +130,7 @@ record LeafPath(List<SchemaNode> steps) {
                 @Nullable YangInstanceIdentifier id) {
             YangInstanceIdentifier place = inside(id, list);
             for (DataContainerNode entry : Places.entries(node)) {
-                Path ofEntry = path == null ? null : Sight.path(path, list, entry);
+                Path ofEntry = path == null ? null : VisibleList.path(path, list, entry);
                 boolean seen = ofEntry == null || sight.visibility().visible(ofEntry);
                 YangInstanceIdentifier ofId =
                         place != null && entry instanceof MapEntryNode keyed ? place.node(keyed.name()) : null;

@@ -36,7 +36,7 @@ record LeafValue(@Nullable BigDecimal number, String text) implements Comparable
     }
 
     /**
-     * What somebody wrote to compare leaves of {@code type} with. A number need not be in the range of the type, nor a text fit its pattern.
+     * Parses a value to compare with leaves of {@code type}. A number need not be in the range of the type, nor a text fit its pattern.
      *
      * @throws InvalidValueException for what no value of the type can be equal to or compared with
      */

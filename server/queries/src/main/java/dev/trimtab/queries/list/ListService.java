@@ -26,8 +26,8 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 /**
  * Gives lists page by page. Thread-safe.
  *
- * <p>A page that is not filtered costs about the same in a list of any length, if its reader may see all of the list. Every other page costs a
- * look at each entry.
+ * <p>A page that is not filtered costs about the same in a list of any length, if its reader may see all of the list. Every other page
+ * reads each entry.
  */
 public final class ListService {
     private static final int ENTRIES_AT_ONCE = 1000;
@@ -45,7 +45,7 @@ public final class ListService {
      * @param options how the page will be shown; a default that is in use counts as the value of its leaf if defaults are shown
      */
     public ListPage page(VisibleTarget target, Match list, JsonWriter.Options options, ListQuery query) {
-        var sight = Sight.of(target, list.instance(), options.defaults());
+        var sight = VisibleList.of(target, list.instance(), options.defaults());
         List<DataContainerNode> entries = sight.seen(entries(target.view().snapshot(), list, options.content()));
         return query.sort()
                 .map(sort -> new SortedPage(sight, query, sort).of(entries))
@@ -67,7 +67,7 @@ public final class ListService {
         return Lists.transform(sorted, key -> requireNonNull(map.childByArg(requireNonNull(key))));
     }
 
-    private static ListPage page(List<DataContainerNode> entries, Sight sight, ListQuery query) {
+    private static ListPage page(List<DataContainerNode> entries, VisibleList sight, ListQuery query) {
         int begin = query.cursor().map(cursor -> after(cursor, entries, sight)).orElse(0);
         if (query.filter().isEmpty()) {
             int end = (int) Math.min(entries.size(), (long) begin + query.limit());
@@ -100,12 +100,12 @@ public final class ListService {
         }
     }
 
-    static boolean matches(DataContainerNode entry, Sight sight, ListQuery query) {
+    static boolean matches(DataContainerNode entry, VisibleList sight, ListQuery query) {
         return query.filter().map(filter -> filter.matches(sight, entry)).orElse(true);
     }
 
     /** The position of the first entry after the cursor's, which may be gone. */
-    private static int after(Cursor cursor, List<DataContainerNode> entries, Sight sight) {
+    private static int after(Cursor cursor, List<DataContainerNode> entries, VisibleList sight) {
         SchemaNode schema = sight.list().schema();
         int position = Math.clamp(cursor.position(), 0, entries.size());
         if (cursor.keys().isEmpty()) {
@@ -138,7 +138,7 @@ public final class ListService {
         return ((MapEntryNode) entry).name();
     }
 
-    private static ListPage page(Sight sight, List<DataContainerNode> entries, int count, int end, boolean more) {
+    private static ListPage page(VisibleList sight, List<DataContainerNode> entries, int count, int end, boolean more) {
         Optional<String> next = more
                 ? Optional.of(Cursor.of(end, null, sight.list().schema(), entries.getLast())
                         .text())

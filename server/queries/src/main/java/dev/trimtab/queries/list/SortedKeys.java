@@ -28,8 +28,8 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdent
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 
 /**
- * The keys of long lists in their order. They are sorted once; after a change of the target only the entries that came and went are looked
- * at, so that a page costs about the same in a list of any length.
+ * The keys of long lists in their order. They are sorted once; after a change of the target only the entries that came and went are
+ * processed, so that a page costs about the same in a list of any length.
  *
  * <p>Thread-safe.
  */

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
-/** A page of a list that is sorted by a leaf: looks at each entry once and keeps no more of them than the page has. */
-record SortedPage(Sight sight, ListQuery query, ListQuery.Sort sort) {
+/** A page of a list that is sorted by a leaf. Reads each entry once, and keeps at most a page of them. */
+record SortedPage(VisibleList sight, ListQuery query, ListQuery.Sort sort) {
 
     /**
      * An entry with what it is sorted by.

@@ -1,7 +1,4 @@
-/**
- * Entries of lists as people look at them: in an order that stays, filtered, and a page at a time, also where there are 100,000. What the
- * reader may not see is neither counted nor matched.
- */
+/** Filtered and sorted pages of lists, also of 100,000 entries. Hidden data is neither counted nor matched. */
 @NullMarked
 package dev.trimtab.queries.list;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who set the leaves of a configuration, when and why.
+ * The author, time and comment of the last change to each leaf of a configuration.
  *
  * @param leaves in the order of the configuration; defaults in use are not among them, since nobody set them
  * @param transactions those that set one of the leaves, the newest first
@@ -24,7 +24,7 @@ public record Blame(VisibleTarget target, List<Leaf> leaves, List<Transaction> t
      * One leaf or leaf-list.
      *
      * @param json its value
-     * @param transaction index of the one that set it last; 0 for an older one than were looked at
+     * @param transaction index of the one that set it last; 0 if that is older than the search went
      * @param isOfService whether a service made it in that transaction
      */
     public record Leaf(Path path, String json, long transaction, boolean isOfService) {}

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** Looks for the changes that set leaves last. It is shown the changes from the newest down. */
+/** Finds the last change to each leaf. It is given the changes, the newest first. */
 final class BlameSearch {
     static final JsonWriter.Options STORED = new JsonWriter.Options(false, false, Content.CONFIG, 0);
 
@@ -49,13 +49,13 @@ final class BlameSearch {
         return open.isEmpty();
     }
 
-    /** Index of the transaction that set a leaf last; 0 if it was not among those that were looked at. */
+    /** Index of the transaction that set a leaf last; 0 if the search did not reach it. */
     long transaction(Path leaf) {
         return found.getOrDefault(leaf, 0L);
     }
 
     /**
-     * Looks at the change that a transaction made.
+     * Examines one transaction's change.
      *
      * @return whether it set one of the leaves that were open
      */
@@ -81,7 +81,7 @@ final class BlameSearch {
         return open.size() < openBefore;
     }
 
-    /** What a migration left as it was is older; not known if the model before is no longer served. */
+    /** A leaf that a migration did not change is older. Unknown if the previous model is no longer served. */
     private Map<Path, String> before(Migrated migrated) {
         Optional<LoadedModel> model = models.find(migrated.from()).map(ServedModel::model);
         return model.map(from -> leaves(from, Instance.root(from), migrated.config()))

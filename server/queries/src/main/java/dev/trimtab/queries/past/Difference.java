@@ -14,7 +14,7 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
- * What leads from one configuration of a target to another.
+ * The edits from one configuration of a target to another.
  *
  * @param edits the fewest; between two models, whose nodes are not the same, every topmost value and entry that differs, as a whole
  */

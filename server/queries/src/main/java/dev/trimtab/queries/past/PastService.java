@@ -40,21 +40,21 @@ import java.util.function.Predicate;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 
 /**
- * What targets were like, for those who may read them now: what is hidden from somebody now was never there. Thread-safe.
+ * Past configurations of targets. The reader's present rights apply to the past too. Thread-safe.
  *
  * <p>An answer costs what has changed of the target since then.
  */
 public final class PastService {
     /** Most leaves of one answer. */
     static final int LEAVES_MAX = 500_000;
-    /** Most changes of the target that are looked at for a blame. */
+    /** Most changes of the target that a blame examines. */
     private static final int BLAMED_MAX = 100_000;
     /** Going back further than this many changes keeps a processor busy for seconds, so only one caller may do it at a time. */
     private static final int FAR_BACK = 100_000;
 
     private static final Duration FAR_BACK_RETRY = Duration.ofSeconds(5);
 
-    /** Most changes of the target that are looked at for what somebody has seen. */
+    /** Most changes of the target that are examined to find the state that a user has seen. */
     private static final int SEEN_MAX = 200;
 
     private final ConfigStore store;
@@ -164,7 +164,7 @@ public final class PastService {
     }
 
     /**
-     * What changed between two revisions of a target, in either direction.
+     * The difference between two revisions of a target, in either direction.
      *
      * @throws FailureException as {@link #read}
      */
@@ -190,7 +190,7 @@ public final class PastService {
     }
 
     /**
-     * Who set the leaves of a target last, when and why; of its present configuration.
+     * The last change to each leaf of a target's present configuration.
      *
      * @param path at or below which the leaves are; may have wildcards
      * @throws FailureException with {@code NotFound} if there is no such target, or nothing at {@code path}; with {@code Malformed} if

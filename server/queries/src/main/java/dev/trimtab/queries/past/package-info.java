@@ -1,4 +1,4 @@
-/** What targets were like: their configurations at earlier revisions, made by undoing the transactions since then. */
+/** Past configurations of targets, made by undoing the transactions since then. */
 @NullMarked
 package dev.trimtab.queries.past;
 

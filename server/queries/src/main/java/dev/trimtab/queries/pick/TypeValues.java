@@ -47,7 +47,7 @@ record TypeValues(VisibleTarget visible, Instance leaf) {
         };
     }
 
-    /** What the leaf refers to, if it is a leafref. */
+    /** The values that a leafref may refer to. */
     Optional<PickList.Source> source() {
         if (!(leaf.schema().type().definition() instanceof LeafrefTypeDefinition leafref)
                 || !(leafref.getPathStatement().getSteps() instanceof PathExpression.LocationPathSteps)) {
@@ -62,7 +62,7 @@ record TypeValues(VisibleTarget visible, Instance leaf) {
         return new PickedValue(value, text.replaceAll("\\s+", " ").strip());
     }
 
-    /** Those that are derived from every base; the leaf's own type says how they are written, and which it takes. */
+    /** The identities that are derived from every base. The leaf's own type decides their notation, and which are allowed. */
     private List<PickedValue> identities(IdentityrefTypeDefinition type) {
         LeafType own = leaf.schema().type();
         List<PickedValue> values = new ArrayList<>();

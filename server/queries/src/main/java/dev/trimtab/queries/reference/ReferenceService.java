@@ -39,7 +39,7 @@ public final class ReferenceService {
             CacheBuilder.newBuilder().weakKeys().maximumSize(KEPT_MAX).build();
 
     /**
-     * Who refers to what is at or below a path; leaves that the reader may not see are left out.
+     * The references to nodes at or below a path; leaves that the reader may not see are left out.
      *
      * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound} if nothing is there, {@code UnknownNode} or {@code
      *     Malformed}
@@ -61,7 +61,7 @@ public final class ReferenceService {
     }
 
     /**
-     * Who refers to what is at or below a path through a reference between targets. At most {@value Validator#VIOLATIONS_MAX} are found.
+     * The references from other targets to nodes at or below a path. At most {@value Validator#VIOLATIONS_MAX} are found.
      *
      * @param all the targets as the same reader sees them
      */

@@ -4,7 +4,7 @@ import dev.trimtab.model.Path;
 import java.util.List;
 
 /**
- * Who refers to an object.
+ * The references to an object.
  *
  * @param found by their paths
  * @param more whether there are others besides

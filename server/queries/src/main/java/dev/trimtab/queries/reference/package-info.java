@@ -1,4 +1,4 @@
-/** Who refers to what in a configuration. */
+/** Finds the references to a node of a configuration. */
 @NullMarked
 package dev.trimtab.queries.reference;
 

@@ -10,7 +10,7 @@ import dev.trimtab.model.TargetId;
  * @param text the whole value, or its beginning if it is long
  */
 public record Found(TargetId target, Path path, Kind kind, String text) {
-    /** What the text is there; the most telling first. */
+    /** The role of the matched text; the most relevant first. */
     public enum Kind {
         /** The key of a list entry. */
         IDENTIFIER,

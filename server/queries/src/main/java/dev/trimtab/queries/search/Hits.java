@@ -26,7 +26,7 @@ final class Hits {
         }
     }
 
-    /** Where the wanted text begins in another one, whether in capitals or not; -1 if it is not there. */
+    /** The index of the wanted text in another one, ignoring case; -1 if it is not there. */
     int find(String text) {
         char first = lower.charAt(0);
         char capital = upper.charAt(0);

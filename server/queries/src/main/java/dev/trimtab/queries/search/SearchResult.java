@@ -3,7 +3,7 @@ package dev.trimtab.queries.search;
 import java.util.List;
 
 /**
- * Where a text was found.
+ * The matches of a search.
  *
  * @param found the best first
  * @param more whether there may be others: more were found than wanted, or time was up

@@ -19,9 +19,9 @@ public final class SearchService {
     private static final Duration TIME_MAX = Duration.ofSeconds(2);
 
     /**
-     * Looks for a text, whether in capitals or not.
+     * Searches for a text, ignoring case.
      *
-     * @param targets where to look, in this order; what is hidden in them is not found
+     * @param targets the targets to search, in this order; hidden data is not found
      * @param limit 1 to {@link #LIMIT_MAX}
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} for a text that is empty or has more than {@value
      *     #LENGTH_MAX} characters

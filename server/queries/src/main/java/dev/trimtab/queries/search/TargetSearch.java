@@ -19,7 +19,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** Looks for a text in one target. Paths are made only of what is found, or where something may be hidden. */
+/** Searches one target for a text. Paths are built only for matches, or where something may be hidden. */
 final class TargetSearch {
     /** Longer values are texts of their own, such as the YANG of a model. */
     private static final int VALUE_MAX = 1000;
@@ -62,7 +62,7 @@ final class TargetSearch {
         }
     }
 
-    /** False if there was no time to look everywhere. */
+    /** False if the search ran out of time. */
     boolean run() {
         SchemaNode root = target.model().root();
         var top = new Place(null, root, null, target.visibility().seesAllOf(Path.ROOT));

@@ -114,7 +114,7 @@ public record ChangeRequest(
         return digest.startsWith(Difference.CALL);
     }
 
-    /** What messages call it. */
+    /** The noun for it in messages. */
     public String noun() {
         return callsAction() ? "call" : "change";
     }

@@ -38,7 +38,7 @@ public final class ChangeRequests {
     private final ApprovalGate gate;
     private volatile Reviewers reviewers = _ -> Optional.empty();
 
-    /** Who commits the requests of an author who does not. It is asked anew each time. */
+    /** Finds the reviewers who commit an author's requests. The answer is not cached. */
     @FunctionalInterface
     public interface Reviewers {
         /** Empty for an author who is not known. */
@@ -99,14 +99,14 @@ public final class ChangeRequests {
                 .forEach(requests::remove);
     }
 
-    /** Those that a principal has made or may read all of, the newest first. */
+    /** The requests that a principal has made or may read all of, the newest first. */
     public List<View> all(Principal principal) {
         return requests.all().stream()
                 .flatMap(one -> access.view(principal, one).stream())
                 .toList();
     }
 
-    /** Those that wait for a reviewer, whoever may see them. For notifications. */
+    /** All requests that wait for a reviewer, regardless of rights. For notifications. */
     public List<ChangeRequest> waiting() {
         return requests.all().stream()
                 .filter(one -> one.status() == Status.WAITING)
@@ -114,7 +114,7 @@ public final class ChangeRequests {
                 .toList();
     }
 
-    /** Those of one author that wait for a reviewer's commit, and that a principal sees; the oldest first. */
+    /** The requests of one author that wait for a reviewer's commit, and that a principal sees; the oldest first. */
     public List<View> submittedBy(String author, Principal principal) {
         return changeSets.submitted().of(author).stream()
                 .flatMap(set -> access.view(principal, requests.stored(set)).stream())
@@ -144,7 +144,7 @@ public final class ChangeRequests {
         return seen;
     }
 
-    /** What a request that is still open would destroy now. */
+    /** The destructive effects that an open request would have now. */
     public List<DestructiveEffect> effects(Principal principal, View view) {
         return view.status().isOpen() && !view.request().callsAction()
                 ? kernel.transactions().previews().effects(principal, requests.changes(view.request()))

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * What a valid command changes, now or when an override ends, with nothing hidden. Or the call of an action.
+ * The unfiltered difference that a valid command makes, now or when an override ends; or the call of an action.
  *
  * @param guesses what it writes and its author cannot read
  * @param callInput with its secrets, which {@code changes} has masked; empty unless it is a call
@@ -67,7 +67,7 @@ public record Difference(
         return new TargetChange(change.model(), change.revision(), edits, change.migrated(), change.requested());
     }
 
-    /** What messages call it. */
+    /** The noun for it in messages. */
     String noun() {
         return callInput.isEmpty() ? "change" : "call";
     }

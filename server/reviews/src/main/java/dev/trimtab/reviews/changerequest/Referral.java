@@ -67,7 +67,7 @@ public record Referral(
                 : gate.refusal(command.principal(), command.comment(), this, false);
     }
 
-    /** What the author of a request is told in place of the change's result. */
+    /** The failure that the author of a request gets in place of the change's result. */
     public static Failure waiting(ChangeRequest request) {
         return new Failure.ApprovalRequired(
                 needs(request.noun(), request.needs()) + "; " + waits(request),

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who sees a change request, and who decides on it. It is seen by its author, and by whoever may read all of its difference but the output of services. */
+/**
+ * The rights to see and decide a change request. Its author sees it, and so does anyone who may read all of its difference except the
+ * output of services.
+ */
 record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequests.Reviewers reviewers) {
     /** How people sign in. Service tokens and certificates are for programs. */
     private static final Set<String> OF_PEOPLE = Set.of("password", "token", "oidc");

@@ -113,7 +113,7 @@ final class RequestStore {
                 .toList();
     }
 
-    /** Those that their authors commit, the newest first. */
+    /** The requests that their authors commit, the newest first. */
     List<Stored> ofApproval() {
         return requests.rows().stream().map(this::stored).sorted(NEWEST_FIRST).toList();
     }
@@ -129,7 +129,7 @@ final class RequestStore {
         return new Stored(one.record(), ChangeRequest.of(one), status, one.set());
     }
 
-    /** Where it changes each target, without the targets that it migrates. */
+    /** The paths that it changes in each target, without the targets that it migrates. */
     Map<TargetId, List<Path>> places(Stored stored) {
         ChangeSet set = stored.set();
         if (set != null) {

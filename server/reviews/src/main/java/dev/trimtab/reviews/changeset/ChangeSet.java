@@ -127,7 +127,7 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                 changes.stream().map(change -> change.erased(eraser)).toList());
     }
 
-    /** What it takes of the store. */
+    /** Its size in the store. */
     public int bytes() {
         return ChangeSetCodec.encode(this).length;
     }
@@ -143,7 +143,7 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** What is made of the targets. Something that was to be created and is there meanwhile is a conflict, and no mistake. */
+    /** The operations to commit. If a node that was to be created exists by now, that is a conflict, not a validation error. */
     public List<Operation> operations() {
         return changes.stream()
                 .map(change -> change.operation() instanceof Operation.Create(var target, var path, var value)
@@ -159,7 +159,7 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                         new ChangeSet(other.id, other.title, other.created, other.edited, next, changes)));
     }
 
-    /** Whether both change one place. With other targets, they are for other people, and neither stands for the other. */
+    /** Whether both change one place. Sets for different targets have different reviewers, so neither replaces the other. */
     public boolean supersedes(ChangeSet other) {
         return targets().equals(other.targets()) && !Collections.disjoint(places(), other.places());
     }

@@ -40,7 +40,7 @@ record ChangeSetEditor(Reviews reviews) {
     }
 
     private ChangeSet with(Principal owner, ChangeSet set, Operation operation, Preview preview, EditedPlaces edited) {
-        Placed placed = reviews.place(owner, operation, preview)
+        ResolvedOperation placed = reviews.place(owner, operation, preview)
                 .orElseThrow(() -> new Failure.FailedPrecondition(operation.path() + " of target " + operation.target()
                                 + " is not there after the other operations")
                         .asException());
@@ -58,7 +58,8 @@ record ChangeSetEditor(Reviews reviews) {
                 && rest.changes().stream()
                         .map(ChangeSet.Change::operation)
                         .noneMatch(other -> other.target().equals(operation.target())
-                                && Placed.leads(other.path(), placed.at().path()));
+                                && ResolvedOperation.leads(
+                                        other.path(), placed.at().path()));
         Path within =
                 placed.within(present, rest.changes().size() < set.changes().size() ? set.changes() : List.of());
         return removesNothing ? rest : rest.with(placed.canonical(), before, within, placed.secrets(present));
@@ -67,7 +68,7 @@ record ChangeSetEditor(Reviews reviews) {
     ChangeSet restored(Principal owner, ChangeSet set, TargetId target, Path path) {
         Path place = reviews.canonical(owner, target, path, reviews.preview(owner, set.operations()));
         ChangeSet rest = set.without(change -> change.operation().target().equals(target)
-                && Placed.leads(place, change.operation().path()));
+                && ResolvedOperation.leads(place, change.operation().path()));
         return reviews.restoration(owner, target, place, reviews.preview(owner, rest.operations()))
                 .map(operation -> with(owner, rest, List.of(operation)))
                 .orElse(rest);

@@ -207,7 +207,7 @@ public final class ChangeSets {
      * Adds operations at the end, all or none. What an operation overwrites is taken out, so that one change is left of a value that is
      * typed letter by letter.
      *
-     * @throws MistakesException with every operation that is not allowed, or does not fit its model; constraints are not looked at
+     * @throws MistakesException with every operation that is not allowed, or does not fit its model; constraints are not checked
      */
     public ChangeSet add(Principal owner, String id, List<Operation> operations) {
         return edit(owner, id, set -> editor.with(owner, set, operations));
@@ -236,19 +236,19 @@ public final class ChangeSets {
             return find(owner, set.id(), operation.target())
                     .filter(target -> target.model().root().hasSecrets())
                     .map(target -> change.shown(
-                            Placed.of(target.model(), operation, Optional.of(target))
+                            ResolvedOperation.of(target.model(), operation, Optional.of(target))
                                     .masked(),
                             change.before()))
                     .orElse(change);
         });
     }
 
-    /** What the change set would lead to now. Quick when neither it nor its targets have changed since the last time. */
+    /** The result that the change set would have now. Quick when neither it nor its targets have changed since the last time. */
     public Review review(Principal owner, String id) {
         return reviews.of(owner, draft(owner, id));
     }
 
-    /** What the admission chain says to a valid change set now. */
+    /** The admission chain's objections to a valid change set. */
     public List<Objection> objections(Principal owner, ChangeSet set) {
         return set.changes().isEmpty()
                 ? List.of()

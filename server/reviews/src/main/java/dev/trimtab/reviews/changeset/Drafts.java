@@ -54,7 +54,7 @@ final class Drafts {
         }
     }
 
-    /** Those of one owner that are not over, the oldest first. */
+    /** One owner's change sets that have not expired, the oldest first. */
     List<Draft> of(String owner, Instant now) {
         return alive(owner, now)
                 .map(Drafts::draft)
@@ -76,7 +76,7 @@ final class Drafts {
         return alive(owner, now).collect(Collectors.toMap(row -> id(row.id()), Row::version));
     }
 
-    /** What all of one owner but {@code id} take of the store. */
+    /** The stored size of one owner's change sets, without {@code id}. */
     long bytesBeside(String owner, String id, Instant now) {
         return alive(owner, now)
                 .filter(row -> !id(row.id()).equals(id))

@@ -6,11 +6,11 @@ import dev.trimtab.model.TargetId;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Tells at once where nothing is edited, so that thousands of operations need not be compared with each other. Not thread-safe. */
+/** An index of the edited paths, so that thousands of operations need not be compared with each other. Not thread-safe. */
 final class EditedPlaces {
     private record Place(TargetId target, Path path) {}
 
-    /** Of all operations, with everything above them. A list as a whole is above its entries. */
+    /** The paths of all operations and their ancestors. A list as a whole is above its entries. */
     private final Set<Place> places = new HashSet<>();
 
     /** @param operation with its path as the model writes it */

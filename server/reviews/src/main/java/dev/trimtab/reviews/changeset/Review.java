@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a change set would lead to if it were committed now. Immutable.
+ * The result of a change set if it were committed now. Immutable.
  *
  * @param conflicts in the order of the changes
  */

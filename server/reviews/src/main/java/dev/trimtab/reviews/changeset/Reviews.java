@@ -117,7 +117,7 @@ final class Reviews {
     }
 
     /**
-     * What brings a place back to what it is now; empty where the operations of the preview do not change it.
+     * The operations that restore the present value at a path; empty where the operations of the preview do not change it.
      *
      * @throws FailureException with {@code NotFound} for a target that neither is there nor comes, {@code UnknownNode} or {@code Malformed}
      */
@@ -130,7 +130,8 @@ final class Reviews {
             return Optional.empty(); // without the operations there is nothing
         }
         Instance at = present.resolve(path);
-        Optional<String> now = present.view().snapshot().read(at.id()).flatMap(node -> Placed.text(present, at, node));
+        Optional<String> now =
+                present.view().snapshot().read(at.id()).flatMap(node -> ResolvedOperation.text(present, at, node));
         if (now.equals(after(present, at.path(), preview)) && !showsChangeOfSecret(target, at, preview)) {
             return Optional.empty();
         }
@@ -144,14 +145,15 @@ final class Reviews {
         TargetChange change = preview.changes().get(target);
         return at.schema().hasSecrets()
                 && change != null
-                && change.edits().stream().anyMatch(edit -> Placed.leads(at.path(), edit.path()));
+                && change.edits().stream().anyMatch(edit -> ResolvedOperation.leads(at.path(), edit.path()));
     }
 
     /** An operation in its place; empty where the preview has no such place. */
-    Optional<Placed> place(Principal principal, Operation operation, Preview preview) {
+    Optional<ResolvedOperation> place(Principal principal, Operation operation, Preview preview) {
         try {
             return after(operation.target(), preview)
-                    .map(target -> Placed.of(target.model(), operation, present(principal, operation.target())));
+                    .map(target ->
+                            ResolvedOperation.of(target.model(), operation, present(principal, operation.target())));
         } catch (FailureException _) {
             return Optional.empty(); // the preview has refused it and says why
         }
@@ -175,9 +177,10 @@ final class Reviews {
     private List<Conflict> conflicts(Principal principal, ChangeSet set, Preview preview) {
         Map<TargetId, Optional<VisibleTarget>> present = present(principal, set);
         List<List<Conflict>> conflicts = new ArrayList<>();
-        List<Placed> later = new ArrayList<>();
+        List<ResolvedOperation> later = new ArrayList<>();
         for (ChangeSet.Change change : set.changes().reversed()) {
-            Placed placed = place(principal, change.operation(), preview).orElse(null);
+            ResolvedOperation placed =
+                    place(principal, change.operation(), preview).orElse(null);
             if (placed != null) {
                 Optional<VisibleTarget> target =
                         Objects.requireNonNull(present.get(change.operation().target()));
@@ -195,7 +198,11 @@ final class Reviews {
 
     /** The object that an operation changes a part of, if somebody has deleted it and the change set would bring it back. */
     private static Optional<Conflict> deletion(
-            Placed placed, Path within, Optional<VisibleTarget> present, List<Placed> later, Preview preview) {
+            ResolvedOperation placed,
+            Path within,
+            Optional<VisibleTarget> present,
+            List<ResolvedOperation> later,
+            Preview preview) {
         TargetId target = placed.operation().target();
         if (within.isRoot() || isReplaced(target, within, later)) {
             return Optional.empty();
@@ -210,17 +217,17 @@ final class Reviews {
                 .map(mine -> new Conflict(target, within, "{}", null, mine));
     }
 
-    private static boolean isReplaced(TargetId target, Path path, List<Placed> later) {
+    private static boolean isReplaced(TargetId target, Path path, List<ResolvedOperation> later) {
         return later.stream()
                 .anyMatch(one -> one.operation().target().equals(target) && one.isWhole() && one.decides(path));
     }
 
-    /** The secrets that others have changed, although they look the same. The change set's own value is not compared with theirs. */
+    /** The secrets that others have changed, although their masks are equal. The change set's own value is not compared with theirs. */
     private static Stream<Conflict> changedSecrets(
-            Placed placed,
+            ResolvedOperation placed,
             Map<String, Long> before,
             Optional<VisibleTarget> present,
-            List<Placed> later,
+            List<ResolvedOperation> later,
             Preview preview) {
         if (before.isEmpty() || present.isEmpty()) {
             return Stream.empty();
@@ -238,20 +245,20 @@ final class Reviews {
                 });
     }
 
-    private static boolean isDecided(TargetId target, Path path, List<Placed> later) {
+    private static boolean isDecided(TargetId target, Path path, List<ResolvedOperation> later) {
         return later.stream().anyMatch(one -> one.operation().target().equals(target) && one.decides(path));
     }
 
     /**
-     * What others have changed since {@code before} was at the place of an operation.
+     * The changes by others at an operation's path since it had the value {@code before}.
      *
      * @param later the operations after it, which know better what was there
      */
     private static List<Conflict> conflicts(
-            Placed placed,
+            ResolvedOperation placed,
             @Nullable String before,
             Optional<VisibleTarget> present,
-            List<Placed> later,
+            List<ResolvedOperation> later,
             Preview preview) {
         String now = placed.standing(present);
         if (Objects.equals(now, before)) {
@@ -270,7 +277,7 @@ final class Reviews {
         return conflicts;
     }
 
-    /** What the change set makes of a place, with the eyes of who sees the present target. */
+    /** The value that the change set gives a path, filtered by the reader's view of the present target. */
     private static Optional<String> after(VisibleTarget present, Path path, Preview preview) {
         return after(present.view().snapshot().target(), preview)
                 .map(snapshot -> new VisibleTarget(TargetView.of(snapshot), present.visibility()))
@@ -279,6 +286,6 @@ final class Reviews {
 
     private static Optional<String> text(VisibleTarget seen, Path path) {
         Instance at = PathResolver.logged(seen.model(), path);
-        return seen.view().snapshot().read(at.id()).flatMap(node -> Placed.text(seen, at, node));
+        return seen.view().snapshot().read(at.id()).flatMap(node -> ResolvedOperation.text(seen, at, node));
     }
 }

@@ -29,7 +29,7 @@ public final class SubmittedSets {
         this.clock = clock;
     }
 
-    /** Says who may read, commit and discard one as if it were their own change set. */
+    /** Sets the reviewers who may read, commit and discard a submitted change set like their own. */
     public void share(BiPredicate<Principal, Submitted> rule) {
         isOpenTo = rule;
     }

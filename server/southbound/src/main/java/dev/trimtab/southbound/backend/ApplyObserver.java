@@ -3,7 +3,7 @@ package dev.trimtab.southbound.backend;
 import dev.trimtab.core.log.BackendId;
 import java.util.List;
 
-/** Hears of each change that is sent to a backend, on the thread that sends it. For metrics and traces. */
+/** Observes each change that is sent to a backend, on the thread that sends it. For metrics and traces. */
 @FunctionalInterface
 public interface ApplyObserver {
     ApplyObserver NONE = (_, _) -> _ -> {};

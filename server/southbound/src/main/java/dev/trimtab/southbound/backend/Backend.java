@@ -23,7 +23,7 @@ public interface Backend extends AutoCloseable {
      */
     long session();
 
-    /** Why there is no connection, for whoever configures the target; empty while there is one, and while nothing is known yet. */
+    /** Why there is no connection, for the operator; empty while there is one, and while nothing is known yet. */
     String problem();
 
     /**
@@ -70,7 +70,7 @@ public interface Backend extends AutoCloseable {
     record Reading(Path path, Value value) {}
 
     /**
-     * What the backend has configured at and below {@code at}; empty if nothing is there.
+     * The backend's configuration at and below {@code at}; empty if nothing is there.
      *
      * @throws BackendRefusedException when the backend does not tell
      * @throws BackendUnavailableException when the backend did not answer or cannot now
@@ -95,7 +95,7 @@ public interface Backend extends AutoCloseable {
     default void release(long term, boolean deletes) throws BackendRefusedException, BackendUnavailableException {}
 
     /**
-     * What an adapter asks for and offers.
+     * The options that an adapter announces.
      *
      * @param hasEffects whether it names destructive effects
      * @param defersEffects whether it applies an unconfirmed change without them
@@ -115,30 +115,30 @@ public interface Backend extends AutoCloseable {
                     .anyMatch(effect -> !defersEffects || !effect.kind().isDeferrable());
         }
 
-        /** Of an adapter that destroys nothing. */
+        /** For an adapter that destroys nothing. */
         public Features(boolean wantsEachTransaction, boolean hasPreview) {
             this(wantsEachTransaction, hasPreview, false, false);
         }
 
-        /** Of an adapter that answers a change when its systems have it. */
+        /** For an adapter that answers a change when its systems have it. */
         public Features(boolean wantsEachTransaction, boolean hasPreview, boolean hasEffects, boolean defersEffects) {
             this(wantsEachTransaction, hasPreview, hasEffects, defersEffects, false);
         }
     }
 
-    /** What the backend said when it told its {@link #modules} last. Answers at once. */
+    /** The features that came with the last {@link #modules}. Does not block. */
     default Features features() {
         return Features.NONE;
     }
 
     /**
-     * What a change would do at one system behind an adapter.
+     * The preview of a change at one system behind an adapter.
      *
      * @param isRefusal whether the text says why the system cannot take the change
      */
     record SystemPreview(String system, String text, boolean isRefusal) {}
 
-    /** What a change would do after the one that the backend confirmed last. Has no side effects; may be asked from any thread. */
+    /** Previews a change on top of the one that the backend confirmed last. Has no side effects; may be asked from any thread. */
     default List<SystemPreview> preview(BackendChange change)
             throws BackendRefusedException, BackendUnavailableException {
         return List.of();
@@ -148,7 +148,8 @@ public interface Backend extends AutoCloseable {
     record SystemEffect(String system, DestructiveEffect.Kind kind, Path path, String text) {}
 
     /**
-     * What a change destroys. Has no side effects, does not wait for a change that is being made, and may be asked from any thread.
+     * The destructive effects of a change. Has no side effects, does not wait for a change that is being made, and may be asked from any
+     * thread.
      *
      * @param base the name that a configuration had in its {@link BackendChange.Marks}; empty for an empty configuration
      * @param toBefore leads from the base to the configuration before the change
@@ -196,8 +197,8 @@ public interface Backend extends AutoCloseable {
     List<Module> modules() throws BackendRefusedException, BackendUnavailableException;
 
     /**
-     * Has {@code follower} told what is at and below {@code path}, and then every change, until it hears that this has ended: with this
-     * session at the latest. Returns at once. However much is told, it takes no time from {@link #set}.
+     * Subscribes {@code follower} to the state at and below {@code path}, at most until this session ends. Does not block, and never delays
+     * {@link #set}.
      */
     void follow(Path path, ReportListener follower);
 
@@ -205,7 +206,7 @@ public interface Backend extends AutoCloseable {
      * Asks a backend that does not report by itself for its state at some paths. May be called from any thread, and waits for a few seconds
      * at most.
      *
-     * @return whether the follower may have been told something
+     * @return whether the follower may have got an update
      */
     default boolean refresh(List<Path> paths) {
         return false;

@@ -22,7 +22,7 @@ public record BackendChange(
         @Nullable Origin origin,
         @Nullable Marks marks) {
     /**
-     * What an adapter must know to destroy nothing by accident. Source: ADR 86.
+     * The flags that keep an adapter from destroying something by accident. Source: ADR 86.
      *
      * @param name of the configuration that the change leads to
      */
@@ -32,7 +32,7 @@ public record BackendChange(
     public record Origin(long transaction, String author, String comment, Instant time) {}
 
     /**
-     * What an adapter needs to know if it has lost its files. Source: ADR 37.
+     * The data from which an adapter recovers after losing its files. Source: ADR 37.
      *
      * @param isDifference whether the change builds on what the adapter accepted before
      * @param earlier lead back from the configuration of this change, one after the other, to each of which its systems may hold something

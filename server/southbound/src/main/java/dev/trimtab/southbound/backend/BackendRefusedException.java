@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.backend;
 
-/** A backend refused a change for a reason that trying again does not mend; the message is the backend's reason. */
+/** A backend refused a change for a reason that a retry does not fix; the message is the backend's reason. */
 public final class BackendRefusedException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What an adapter tells of its systems in the terms of the model. No call writes to them; any thread may ask. Source: ADR 56. */
+/** Reads an adapter's systems in the terms of the model. No call writes to them; any thread may ask. Source: ADR 56. */
 public interface Inspection {
     /**
      * A node that the systems have otherwise.
@@ -27,13 +27,13 @@ public interface Inspection {
     /** How far the import is that is under way, as a line for people; empty if the adapter does not tell. */
     String progress() throws BackendUnavailableException;
 
-    /** Where the systems differ from what the adapter confirmed last. */
+    /** The drift of the systems from the configuration that the adapter confirmed last. */
     List<Difference> drift() throws BackendRefusedException, BackendUnavailableException;
 
-    /** Has the next Set rewrite what differs at the systems. */
+    /** Makes the next Set correct the drift. */
     void prepareCorrection() throws BackendRefusedException, BackendUnavailableException;
 
-    /** What an import would make of the present configuration. */
+    /** The configuration that an import would produce from the present one. */
     Discovery discover(String present) throws BackendRefusedException, BackendUnavailableException;
 
     /** Lets a Set take over the objects of others that this configuration describes. Replaces the last call. */

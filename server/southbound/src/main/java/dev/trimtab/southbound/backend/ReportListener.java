@@ -4,20 +4,20 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import java.util.List;
 
-/** Hears what a backend reports, one call after the other. */
+/** Receives a backend's reported state. Calls are sequential. */
 public interface ReportListener {
     /**
      * Something has changed.
      *
-     * @param gone paths, which may have wildcards, of what is not there any more; they come before the news
+     * @param gone the deleted paths, which may have wildcards; they apply before the updates
      */
     void told(List<Path> gone, List<Reading> news);
 
-    /** Returns when readers see what was told. */
+    /** Returns when readers see the updates so far. */
     default void flush() {}
 
     /**
-     * Nothing more comes. What was told may be wrong from now on.
+     * The subscription has ended, so the reported state may be stale.
      *
      * @param refused whether the backend does not report such things at all, so that nobody has to ask again
      */

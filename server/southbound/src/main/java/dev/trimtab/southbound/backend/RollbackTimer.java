@@ -16,6 +16,6 @@ public interface RollbackTimer {
     /** Returns when the device keeps the change. */
     void confirm() throws BackendUnavailableException;
 
-    /** Has the device undo the change now. Returns whether it has answered that it did. */
+    /** Makes the device roll the change back now. Returns whether it confirmed that. */
     boolean cancel();
 }

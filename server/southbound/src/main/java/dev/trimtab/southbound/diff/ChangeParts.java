@@ -36,7 +36,7 @@ public final class ChangeParts {
     private final long bytesMax;
     private final Backend.Encoding encoding;
 
-    /** What the encoding may add to an element of a path, or around a value. */
+    /** The most bytes that the encoding may add to an element of a path, or around a value. */
     private final int moduleBytesMax;
 
     private final List<BackendChange> parts = new ArrayList<>();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a shared device is asked while one change is planned. Each question is asked once. Not thread-safe. */
+/** Reads a shared device while one change is planned, and caches the answers. Not thread-safe. */
 public final class DeviceReads {
     private final Backend backend;
     private final Map<Path, List<Reading>> answers = new HashMap<>();
@@ -27,13 +27,13 @@ public final class DeviceReads {
         this.backend = backend;
     }
 
-    /** What the device has at a node. It may be more: some devices report an ordered list only with the container around it. */
+    /** The device's configuration at a node. It may be more: some devices report an ordered list only with the container around it. */
     List<Reading> at(Instance node) throws BackendRefusedException, BackendUnavailableException {
         List<Reading> answer = read(node.path());
         return answer.isEmpty() ? read(aroundOrderedLists(node)) : answer;
     }
 
-    /** What the device has at some paths, asked with one question. */
+    /** The device's configuration at some paths, read with one request. */
     PresentTree around(List<Path> paths, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         Path around = paths.getFirst();

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** What a backend that holds nothing but one configuration needs to come to another. */
+/** Computes the change from one configuration to another, for an exclusive backend. */
 public final class Difference {
     private static final JsonWriter.Options PLAIN = new JsonWriter.Options(true, false, Content.CONFIG, 0);
 
@@ -122,7 +122,7 @@ public final class Difference {
         return new BackendChange.Reminder(false, back);
     }
 
-    /** Where two configurations of one model differ. */
+    /** The paths at which two configurations of one model differ. */
     public static List<Path> paths(TargetSnapshot from, TargetSnapshot to) {
         YangInstanceIdentifier root = YangInstanceIdentifier.of();
         return TreeEdits.edits(

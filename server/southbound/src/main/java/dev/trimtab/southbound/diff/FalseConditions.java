@@ -33,7 +33,7 @@ final class FalseConditions {
         this.validator = intended.served().validator();
     }
 
-    /** Where conditions read a node: at most its list entry, or its top-level node. Empty if none does. */
+    /** The scope in which conditions read a node: at most its list entry, or its top-level node. Empty if none does. */
     Optional<Path> scope(Path node) {
         SchemaNode schema = PathResolver.logged(model, node).schema();
         return validator.scopeOfConditionsOn(schema).map(outermost -> {
@@ -53,14 +53,14 @@ final class FalseConditions {
     List<Path> lost(NormalizedNode present, Collection<Path> scopes) {
         String json = new String(Difference.json(model.root(), present), StandardCharsets.UTF_8);
         NormalizedNode tree = TreeEdits.decode(model, Instance.root(model), json);
-        Set<Instance> falseAlready = validator.validateAll(tree).withered();
+        Set<Instance> falseAlready = validator.validateAll(tree).falseWhenNodes();
         tree = edited(
                 tree,
                 draft -> scopes.stream()
                         .flatMap(scope -> Nodes.at(intended, scope).stream())
                         .forEach(ours -> TreeEdits.merge(draft, model, ours.instance(), ours.node())));
         Set<Instance> lost = new LinkedHashSet<>();
-        while (lost.addAll(Sets.difference(validator.validateAll(tree).withered(), falseAlready))) {
+        while (lost.addAll(Sets.difference(validator.validateAll(tree).falseWhenNodes(), falseAlready))) {
             tree = edited(tree, draft -> lost.forEach(at -> TreeEdits.delete(draft, at)));
         }
         return lost.stream()

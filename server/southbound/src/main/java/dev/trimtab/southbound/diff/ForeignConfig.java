@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 
 /**
- * What somebody else has configured in a list entry, or a container with presence, that is to go.
+ * The configuration by others in a list entry, or a container with presence, that is to be deleted.
  *
  * <p>That is everything that this server has not sent and that is no default of the model, also what a device fills in by itself.
  */

@@ -44,7 +44,7 @@ final class ListOnDevice {
         return entries.containsKey(entry);
     }
 
-    /** How many of the first entries the device has in this order, whatever stands between them. */
+    /** How many of the first entries the device has in this order, ignoring other entries between them. */
     int inPlace(List<Match> wanted) {
         int count = 0;
         for (Path entry : entries.keySet()) {

@@ -25,7 +25,7 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /**
- * What a backend says it has, in the terms of a model.
+ * A backend's configuration, decoded with a model.
  *
  * @param tree everything that fits the model
  * @param foreign what does not
@@ -36,7 +36,7 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
     }
 
     /**
-     * Builds the tree from what a backend has told.
+     * Builds the tree from a backend's readings.
      *
      * @param intended the root of the configuration that the readings are compared with; null if there is none
      */

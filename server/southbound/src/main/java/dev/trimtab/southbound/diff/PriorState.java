@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides what becomes of the {@link PriorValues} of a shared device at one change. A saved node is covered by itself, by the other cases of
- * its choices, and by the nodes that make its {@code when} false. It is restored when the last claim on these goes. Source: ADR 112.
+ * Updates the {@link PriorValues} of a shared device at one change. A saved node is covered by itself, by the other cases of its choices,
+ * and by the nodes that make its {@code when} false. It is restored when the last claim on these goes. Source: ADR 112.
  */
 final class PriorState {
     private final List<TargetSnapshot> sent;
@@ -61,7 +61,7 @@ final class PriorState {
                 .keySet();
     }
 
-    /** Those of them that the device may have lost, with their saved values. Entries come before what is in them. */
+    /** The saved nodes that the device may have lost, with their saved values. Entries come before what is in them. */
     List<Match> restored() {
         return values.entrySet().stream()
                 .filter(one -> one.getValue().cover() == Cover.NOTHING)

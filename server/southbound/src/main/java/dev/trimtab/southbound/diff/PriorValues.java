@@ -55,7 +55,7 @@ public final class PriorValues {
         }
     }
 
-    /** What covers a saved node. The names are stored. */
+    /** The reason why a saved node is covered. The names are stored. */
     public enum Cover {
         SERVICE,
         /** It is restored only if a claim comes back first, as by the undo of a detach. */
@@ -65,14 +65,14 @@ public final class PriorValues {
     }
 
     /**
-     * What a change is planned with.
+     * The inputs for planning a change.
      *
      * @param sent every configuration of which the device may have something
      * @param isFirst whether the device has confirmed none. It may then have the output of an earlier server, as after a recovery.
      */
     public record Basis(PriorValues prior, List<TargetSnapshot> sent, boolean isFirst, Claims claims) {}
 
-    /** Those of all backends of a target. */
+    /** The saved nodes of all backends of a target. */
     public static Map<NodeKey, Saved> of(RecordStore store, TargetId target) {
         Map<NodeKey, Saved> all = new LinkedHashMap<>();
         rows(table(store), target).forEach(row -> all.putAll(row.value()));

@@ -22,8 +22,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
- * What a backend that others configure too needs to come to an intended configuration: the deletes of what this server has set and
- * wants no more, and updates, which leave everything else as it is.
+ * Computes the change for a backend that others configure too: deletes of the nodes that this server has set and no longer wants, and
+ * updates that leave everything else as it is.
  *
  * <p>An ordered list never travels inside an update of its parent while the device has some of its entries. Devices built on ygot append
  * such entries and refuse them as duplicates, and others would keep their old order. Source: ADR 15.
@@ -76,7 +76,7 @@ public final class SharedDeviceDiff {
     /**
      * The difference at the nodes that changed since.
      *
-     * @param held what the backend has of ours; several where it is not known which changes reached it
+     * @param held the configurations that the server has sent; several where it is not known which changes reached it
      * @param touched paths of every edit from one of them to {@code intended}
      * @throws BackendRefusedException as {@link #whole}
      */

@@ -120,7 +120,7 @@ public final class SharedLeafLists {
         }
     }
 
-    /** The values of others keep their positions. Ours take the other positions, in our order. A new one stands before its successor, or last. */
+    /** The values of others keep their positions. Ours take the other positions, in our order. A new one goes before its successor, or last. */
     private Edit merged(Match ours, NormalizedNode theirs) {
         Instance at = ours.instance();
         Set<String> sent = ours(at);
@@ -151,7 +151,7 @@ public final class SharedLeafLists {
         return inPlace.contains(list);
     }
 
-    /** What others have in a leaf-list that we delete. Empty if the device does not tell. */
+    /** The values by others in a leaf-list that we delete. Empty if the device does not return them. */
     Optional<NormalizedNode> rest(Instance list, LoadedModel model) throws BackendUnavailableException {
         try {
             return PresentTree.of(model, device.at(list), null)

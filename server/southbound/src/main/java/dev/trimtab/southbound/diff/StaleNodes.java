@@ -14,7 +14,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * Finds what has to be deleted before one configuration can be merged into an older one: the topmost nodes that only the older one
  * has, and what merging does not bring to its new value, which are leaf-lists.
  *
- * <p>Nodes are compared by their paths, so that the two may be of different models. What the two share is not looked at.
+ * <p>Nodes are compared by their paths, so that the two may be of different models. Shared subtrees are skipped.
  */
 public final class StaleNodes {
     private final TargetSnapshot before;

@@ -26,7 +26,7 @@ import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 public final class UserOrder {
     private UserOrder() {}
 
-    /** Whether the entries stand in another order in {@code after} than where the new ones are added at the end. */
+    /** Whether the order in {@code after} differs from the one that appending the new entries gives. */
     static boolean differs(TargetSnapshot before, TargetSnapshot after, Path list) {
         List<Path> now = entries(after, list);
         Set<Path> present = new HashSet<>(now);

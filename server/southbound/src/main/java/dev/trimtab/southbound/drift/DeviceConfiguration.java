@@ -150,7 +150,7 @@ public record DeviceConfiguration(
     private static Map<Instance, String> misfits(ServedModel served, NormalizedNode configuration) {
         Verdict verdict = served.validator().validateAll(configuration);
         Map<Instance, String> misfits = new LinkedHashMap<>();
-        verdict.withered().forEach(at -> misfits.put(at, "it does not exist by the conditions of the model"));
+        verdict.falseWhenNodes().forEach(at -> misfits.put(at, "it does not exist by the conditions of the model"));
         if (misfits.isEmpty()) {
             verdict.violations().stream()
                     .filter(one -> one.rule().equals("mandatory"))

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a backend has that differs from its configuration.
+ * The differences between a backend and its configuration.
  *
  * @param checked when the two were compared
  * @param edits what would lead the backend back, at most {@value #EDITS_MAX}
- * @param count how many differences there are, told or not
+ * @param count how many differences there are, listed or not
  * @param unfit differences at an adapter's systems that the model cannot hold: they are shown, and never adopted
  * @param hasAdditions whether a {@link Edit.Delete} is a value that somebody added at the backend; otherwise a late Set left it there
  */
@@ -39,8 +39,8 @@ public record Drift(Instant checked, List<Edit> edits, int count, List<Edit> unf
     }
 
     /**
-     * What makes the configuration of a target what its backend has. What somebody has changed since the two were compared stays as it is,
-     * and an order of entries is not taken over.
+     * The operations that adopt the drift. Nodes that changed since the comparison stay as they are, and the order of entries is not
+     * adopted.
      *
      * @param now the configuration of the target
      * @param chosen those of the edits that are to be taken over

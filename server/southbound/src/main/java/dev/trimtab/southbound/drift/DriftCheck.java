@@ -38,8 +38,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 
 /**
- * Compares what a backend has with what it was given, in the terms of the model: another notation of a value, a default that is not told and
- * an order that means nothing are no differences. What others have configured there is not looked at.
+ * Compares a backend's configuration with the one that it was sent, using the model. Another notation of a value, an omitted default and an
+ * insignificant order are no drift. Configuration by others is ignored.
  */
 final class DriftCheck {
     private final TargetSnapshot given;
@@ -56,12 +56,13 @@ final class DriftCheck {
     private long lost;
 
     /**
-     * What a comparison found.
+     * The result of a comparison.
      *
      * @param edits what would lead the backend back
      * @param hasLostMost whether it lacks most of what it was given. After a reset it may well have something: what it has from the factory,
      *     and what was changed since
-     * @param isUnderstood false if it has something, and none of it fits the model. It has then lost all of ours, or reports in other terms
+     * @param isUnderstood false if it has something, and none of it fits the model. It has then lost our configuration, or uses another
+     * model
      * @param unfit see {@link Drift#unfit}
      */
     record Found(List<Edit> edits, List<Edit> unfit, boolean hasLostMost, boolean isUnderstood) {}
@@ -174,7 +175,7 @@ final class DriftCheck {
                 : 1;
     }
 
-    /** Whether the entry is in a list whose order is another one; that is told once, and its entries are not compared. */
+    /** Whether the entry is in a reordered list. That is reported once, and its entries are not compared. */
     private boolean isMoved(Instance entry) {
         if (!entry.isEntry() || !entry.schema().orderedByUser()) {
             return false;
@@ -193,7 +194,7 @@ final class DriftCheck {
         });
     }
 
-    /** Whether the entries that both have stand in the same order. */
+    /** Whether the entries that both have are in the same order. */
     private static boolean isInOrder(MapNode ours, MapNode theirs) {
         return Iterables.elementsEqual(
                 Iterables.filter(ours.asMap().keySet(), key -> theirs.childByArg(key) != null),

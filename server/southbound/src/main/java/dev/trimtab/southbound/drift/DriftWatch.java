@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class DriftWatch implements Controller {
     private static final Logger log = LoggerFactory.getLogger(DriftWatch.class);
     private static final String FAILED = "the comparison failed; the server's log has the cause";
-    /** After which a backend is looked at that is just being changed. */
+    /** The delay of a drift check while the backend is being changed. */
     private static final Duration SOON = Duration.ofSeconds(2);
     /** How long somebody who asks waits for the answer. Routers take many seconds to tell what they have. */
     private static final Duration PATIENCE = Duration.ofSeconds(25);
@@ -108,15 +108,15 @@ public final class DriftWatch implements Controller {
         return TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
     }
 
-    /** Has the backend looked at now. */
+    /** Starts a drift check now. */
     public synchronized void look() {
         due = true;
         notifyAll();
     }
 
     /**
-     * The backend has confirmed something, which may have removed a difference. What this watch had it given is not looked at again here: a
-     * backend that keeps to its own value would be asked without end.
+     * The backend has confirmed a change, which may have removed drift. A correction by this watch triggers no new check: a backend that
+     * keeps its own value would be corrected without end.
      */
     public synchronized void applied() {
         if (isCorrecting || (!acted && context.report().differs())) {
@@ -230,7 +230,7 @@ public final class DriftWatch implements Controller {
         return !ended;
     }
 
-    /** @return when to look again */
+    /** @return when to check again */
     private Duration check() {
         known = false;
         if (context.report().hasUnverifiableSystem()) {
@@ -291,7 +291,7 @@ public final class DriftWatch implements Controller {
         return interval;
     }
 
-    /** Has the whole configuration sent, for the same difference at most once in an interval. */
+    /** Sends the whole configuration, at most once in an interval for the same drift. */
     private boolean resend(boolean isNew) {
         Instant now = context.clock().instant();
         if (!isNew && now.isBefore(corrected.plus(interval))) {

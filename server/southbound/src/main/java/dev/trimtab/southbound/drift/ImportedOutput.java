@@ -61,7 +61,7 @@ final class ImportedOutput {
         return NormalizedNodes.findNode(imported, at.id()).isEmpty();
     }
 
-    /** Those that the target has already were written by somebody. */
+    /** Drops default values, except those that the target already has: a user wrote them. */
     private void dropDefaults(Instance parent) {
         for (Match child : PathResolver.expand(model, parent.path().child(PathElement.ANY), imported)) {
             Instance at = child.instance();

@@ -55,7 +55,7 @@ public record AdapterRecord(TargetId target, ConnectionSettings connection, long
         return new Table<>(store, "adapter/", Codec.json(AdapterRecord::json, (_, json) -> of(json)));
     }
 
-    /** What the ids of its records begin with. */
+    /** The prefix of the ids of a target's records. */
     static String prefix(TargetId target) {
         return target + "/";
     }

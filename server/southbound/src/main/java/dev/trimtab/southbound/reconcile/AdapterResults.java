@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an adapter's answers mean for single transactions: which values of each are not in effect, and which transaction has arrived
- * although another system refuses an older one. Belongs to one reconciler. Source: ADR 44.
+ * Derives the results of single transactions from an adapter's answers: which values of each are not in effect, and which transaction has
+ * arrived although another system refuses an older one. Belongs to one reconciler. Source: ADR 44.
  */
 final class AdapterResults {
-    /** Begins the words about what is not in effect. */
+    /** Begins the message about values that are not in effect. */
     static final String EXCEPTIONS = "not all of it is in effect. ";
 
     private final BackendId backend;
@@ -31,9 +31,9 @@ final class AdapterResults {
     private final InstantSource clock;
     /** The transactions that have arrived since the adapter accepted a Set as a whole. */
     private final Set<Long> arrived = new HashSet<>();
-    /** What the last answer added to the remarks. */
+    /** The remarks that the last answer added. */
     private List<Remark> added = List.of();
-    /** What the previous Set brought, if it was refused. */
+    /** The revision of the previous Set, if it was refused. */
     private @Nullable Revision refused;
 
     AdapterResults(BackendContext context) {

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** What a reconciler does before and after a Set if its backend is an adapter, and nothing if it is a device. Not thread-safe. */
+/** The steps before and after a Set to an adapter. Does nothing for a device. Not thread-safe. */
 final class AdapterSession {
     /** A device that does not answer Capabilities must not delay every change. */
     private static final Duration ASK_AGAIN = Duration.ofSeconds(60);

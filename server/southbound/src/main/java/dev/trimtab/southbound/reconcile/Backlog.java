@@ -29,14 +29,14 @@ public final class Backlog {
     private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
 
     private int snapshotsMax = 8;
-    /** Where the steps lead; null while there are none. */
+    /** The configuration after the last step; null while there are no steps. */
     private @Nullable TargetSnapshot newest;
     /** Revision of the newest change whose paths were forgotten or missed; null while there is none. */
     private @Nullable Revision forgotten;
 
     /** How often the whole configuration was asked for. */
     private long asked;
-    /** The same when the reconciler looked last, and when the backend confirmed something last. */
+    /** The value of {@link #asked} at the last {@link #waiting}, and at the last confirmation. */
     private long seen;
 
     private long answered;
@@ -56,7 +56,7 @@ public final class Backlog {
     }
 
     /**
-     * What waits to be sent.
+     * The changes that wait to be sent.
      *
      * @param newest where the steps lead; null if there are none
      * @param incomplete whether there were changes whose paths are not known
@@ -109,7 +109,7 @@ public final class Backlog {
         signal();
     }
 
-    /** Says whether the backend gets each transaction by itself. */
+    /** Sets whether the backend gets each transaction by itself. */
     synchronized void keepSnapshots(boolean isWanted) {
         snapshotsMax = isWanted ? CHANGES_MAX : 0;
         if (!isWanted) {
@@ -122,12 +122,12 @@ public final class Backlog {
         return Optional.ofNullable(snapshots.ceilingEntry(least)).map(Map.Entry::getValue);
     }
 
-    /** Nobody has told what changed up to {@code newest}. */
+    /** The paths of the changes up to {@code newest} are unknown. */
     public synchronized void missed(Revision newest) {
         forgotten = forgotten == null || forgotten.compareTo(newest) < 0 ? newest : forgotten;
     }
 
-    /** What the backend has is not relied on any more: it gets the whole configuration. */
+    /** Requests that the backend gets the whole configuration. */
     public synchronized void forget() {
         asked++;
         signal();

@@ -19,10 +19,10 @@ final class ConfirmationGate {
     private final SentRevisions held;
     private final RevisionMarks marks;
 
-    /** What was found to be destructive last; it is not asked about again at each poll. */
+    /** The last revision that was found to be destructive, so that each poll need not ask again. */
     private @Nullable Revision destructive;
 
-    /** What the adapter has accepted with the mark; null if it defers nothing. */
+    /** The configuration that the adapter has accepted with the mark; null if it defers nothing. */
     private @Nullable TargetSnapshot deferring;
 
     ConfirmationGate(BackendContext context, Backend backend) {
@@ -31,7 +31,7 @@ final class ConfirmationGate {
         this.marks = context.marks();
     }
 
-    /** What an adapter is told about a configuration that is to be sent now; nothing for a device. */
+    /** The marks for a configuration that is to be sent now; empty for a device. */
     Optional<BackendChange.Marks> marks(TargetSnapshot next) {
         if (!backend.features().hasPreview()) {
             return Optional.empty();
@@ -71,7 +71,7 @@ final class ConfirmationGate {
         deferring = marked.isUnconfirmed() && backend.features().defersEffects() ? sent : null;
     }
 
-    /** Whether the adapter defers effects, and has to hear of the confirmation. */
+    /** Whether the adapter defers effects, and has to get the confirmation. */
     boolean isDeferring() {
         return deferring != null;
     }

@@ -43,10 +43,10 @@ final class Deliveries implements AutoCloseable {
     private final Semaphore news = new Semaphore(0);
     private final Thread poller;
 
-    /** What was recorded last of each transaction that is followed. */
+    /** The last recorded result of each transaction that is followed. */
     private final Map<Long, TargetResult> open = new ConcurrentHashMap<>();
 
-    /** What the adapter says of the revisions that follow {@code after}, up to the one under which the report is filed. */
+    /** The adapter's report on the revisions that follow {@code after}, up to the one under which the report is filed. */
     private record Report(long after, Status status, String reason) {}
 
     Deliveries(BackendContext context, Backend backend) {
@@ -148,7 +148,10 @@ final class Deliveries implements AutoCloseable {
         }
     }
 
-    /** What is not in effect stays at the end of the message. A message of a superseded transaction would mean a refusal. */
+    /**
+     * The remark on values that are not in effect stays at the end of the message. A message of a superseded transaction would mean a
+     * refusal.
+     */
     private static String message(TargetResult last, Report report) {
         int start = last.message().indexOf(AdapterResults.EXCEPTIONS);
         if (start < 0 || report.status() == Status.SUPERSEDED) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public final class LateSets {
     private static final int COUNT_MAX = 100;
-    /** How long comparisons look for what such a Set has added. */
+    /** How long drift checks search for nodes that such a Set has added. */
     private static final Duration REMEMBERED = Duration.ofHours(1);
 
     private final InstantSource clock;
@@ -47,7 +47,7 @@ public final class LateSets {
         return sets.values().stream().map(Late::sent).toList();
     }
 
-    /** Those that have to be repaired by now. */
+    /** The Sets that are due for repair. */
     synchronized List<TargetSnapshot> due(Instant now) {
         return open().filter(late -> !late.due().isAfter(now)).map(Late::sent).toList();
     }

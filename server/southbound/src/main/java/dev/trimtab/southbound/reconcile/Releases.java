@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells adapters of removed targets, however long they are away and across restarts of the server. Thread-safe. Source: ADR 44.
+ * Notifies adapters of removed targets, however long they are away and across restarts of the server. Thread-safe. Source: ADR 44.
  *
  * <p>An adapter is noted in the store before it gets a target's first Set. So a start finds every note whose target is gone.
  */
@@ -57,7 +57,7 @@ public final class Releases implements AutoCloseable {
     private volatile Runnable awaitLog = () -> {};
     private volatile boolean closed;
 
-    /** @param onReleased told of an adapter that has released a target, whose objects another target may be waiting for */
+    /** @param onReleased called with an adapter that has released a target, whose objects another target may be waiting for */
     public Releases(
             ConfigStore store,
             Targets targets,
@@ -167,7 +167,7 @@ public final class Releases implements AutoCloseable {
         }
     }
 
-    /** The process of an adapter that has moved into the server is gone, and is not told when the target is removed. */
+    /** The process of an adapter that has moved into the server is gone, and is not notified when the target is removed. */
     private void forgetMoved(TargetId target) {
         targets.settings(target).ifPresent(settings -> {
             List<String> present = settings.backends().values().stream()

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what backends answered into the store, many answers at a time, and tells who waits for them.
+ * Stores the backends' results in batches, and wakes the callers that wait for them.
  *
  * <p>Thread-safe.
  */
@@ -73,7 +73,7 @@ public final class Results implements Controller {
     }
 
     /**
-     * What the backends of some targets answered to a transaction, once all have, or what there is after {@code wait}.
+     * The results of a transaction at some targets, once all are there; after {@code wait}, those that are.
      *
      * @param revisions the targets, each with the revision the transaction led to
      */
@@ -103,7 +103,7 @@ public final class Results implements Controller {
         }
     }
 
-    /** What has been recorded of one transaction at one backend. */
+    /** The recorded result of one transaction at one backend. */
     Optional<TargetResult> noted(long index, BackendId backend) {
         return store.results(index).stream()
                 .filter(result -> result.backend().equals(backend))

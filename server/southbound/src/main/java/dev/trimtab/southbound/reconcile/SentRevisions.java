@@ -30,10 +30,10 @@ public final class SentRevisions {
     private final BackendId backend;
     private final ResultStore store;
     private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
-    /** What {@link #sending} noted last and nothing answered yet; null if it was noted before. */
+    /** The unanswered revision that {@link #sending} added last; null if it was known before. */
     private @Nullable Revision fresh;
 
-    /** What the backend confirmed last; null if it has confirmed nothing. */
+    /** The revision that the backend confirmed last; null if it has confirmed nothing. */
     private @Nullable Revision confirmed;
 
     private boolean ended;
@@ -49,19 +49,19 @@ public final class SentRevisions {
         return List.copyOf(snapshots.values());
     }
 
-    /** What the backend confirmed last; empty if all that it may hold was sent without an answer. */
+    /** The configuration that the backend confirmed last; empty if all that it may hold was sent without an answer. */
     public synchronized Optional<TargetSnapshot> confirmed() {
         return Optional.ofNullable(confirmed).map(snapshots::get);
     }
 
-    /** What was sent and not confirmed. */
+    /** The configurations that were sent and not confirmed. */
     synchronized List<TargetSnapshot> unconfirmed() {
         return snapshots.values().stream()
                 .filter(one -> !one.revision().equals(confirmed))
                 .toList();
     }
 
-    /** What to send when {@code intended} is wanted: that, or what was sent last when too much is not answered. */
+    /** The configuration to send: {@code intended}, or the last one sent if too many are unanswered. */
     synchronized TargetSnapshot next(TargetSnapshot intended) {
         return snapshots.size() > SNAPSHOTS_MAX ? snapshots.lastEntry().getValue() : intended;
     }
@@ -98,12 +98,12 @@ public final class SentRevisions {
         return isOurs;
     }
 
-    /** Whether something may still be sent; false if another reconciler has taken over, or the target has let go of its backend. */
+    /** Whether something may still be sent; false if another reconciler has taken over, or the target was removed. */
     synchronized boolean isOurs() {
         return !ended;
     }
 
-    /** The backend has {@code now} and nothing else of ours; the store is told with the result. */
+    /** The backend holds only {@code now}. The store learns that with the result. */
     public synchronized void confirmed(TargetSnapshot now) {
         if (!ended) {
             snapshots.clear();

@@ -40,7 +40,7 @@ final class TimedCommit {
     private final Sent sent;
     private Instant deadline;
 
-    /** What the reconciler records once the device keeps the change. */
+    /** The change that the reconciler records once the device keeps it. */
     record Sent(TargetSnapshot configuration, List<Backlog.Step> steps, ChangePlanner.Plan plan) {}
 
     enum Outcome {
@@ -141,7 +141,7 @@ final class TimedCommit {
         timer.cancel();
     }
 
-    /** Tells the device what has been decided since the last call. */
+    /** Confirms, cancels or extends the commit on the device, to match its state in the server. */
     Outcome follow() throws BackendUnavailableException {
         Instant now = deadline(context, sent.configuration()).orElse(null);
         if (now == null) {

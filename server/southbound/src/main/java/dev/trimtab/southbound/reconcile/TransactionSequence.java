@@ -27,7 +27,7 @@ final class TransactionSequence {
         this.log = context.log();
     }
 
-    /** What to send next on the way to {@code intended}. Never less than what the backend may have already. */
+    /** The next configuration to send on the way to {@code intended}. Never older than one that the backend may have. */
     TargetSnapshot next(TargetSnapshot intended) {
         boolean isWanted = backend.features().wantsEachTransaction();
         backlog.keepSnapshots(isWanted);
@@ -42,7 +42,7 @@ final class TransactionSequence {
                 .orElse(intended);
     }
 
-    /** A later transaction may mend what was refused, or undo what was not confirmed, so it does not wait. */
+    /** A later transaction may fix what was refused, or undo what was not confirmed, so it does not wait. */
     void mergeWithNext(TargetSnapshot sent) {
         raise(sent.revision().next());
         if (backlog.first(least).isPresent()) {

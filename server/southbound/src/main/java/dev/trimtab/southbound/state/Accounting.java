@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What an adapter says is not in effect of one target's configuration. Thread-safe. Source: ADR 44. */
+/** An adapter's remarks on the values of one target that are not in effect. Thread-safe. Source: ADR 44. */
 public final class Accounting {
     private static final Logger log = LoggerFactory.getLogger(Accounting.class);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -50,7 +50,7 @@ public final class Accounting {
         report.partlyInEffect(notInEffect().map(remarks -> !remarks.isEmpty()).orElse(false));
     }
 
-    /** What should have an effect and has none; empty while that is not known. */
+    /** The values that should have an effect and have none; empty while that is unknown. */
     public Optional<List<Remark>> notInEffect() {
         return Optional.ofNullable(last).map(Answer::notInEffect);
     }

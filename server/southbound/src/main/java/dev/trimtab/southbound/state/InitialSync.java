@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The time after a start in which all backends get their configuration again. Telemetry waits for its end: each subscription opens a
- * connection and is told everything anew, which would hold up the configuration of the other backends.
+ * connection and gets all state again, which would hold up the configuration of the other backends.
  *
  * <p>Thread-safe.
  */

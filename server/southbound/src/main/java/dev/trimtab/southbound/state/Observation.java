@@ -118,7 +118,7 @@ public final class Observation {
         }
     }
 
-    /** What the target's model has and the backend has not, or has in another version; a sentence each. */
+    /** One sentence for each module of the target's model that the backend lacks, or has in another version. */
     static List<String> differences(List<ModuleInfo> wanted, List<Module> present) {
         Map<String, String> versions = new HashMap<>();
         present.forEach(module -> versions.put(module.name(), module.version()));

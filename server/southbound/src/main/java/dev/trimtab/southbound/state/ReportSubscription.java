@@ -23,7 +23,7 @@ final class ReportSubscription {
     private final Path path;
     private final Supplier<ReportListener> followers;
 
-    /** @param followers gives a new one each time, because everything is told anew */
+    /** @param followers gives a new one each time, because all state is sent again */
     ReportSubscription(Backend backend, long session, Path path, Supplier<ReportListener> followers) {
         this.backend = backend;
         this.session = session;

@@ -49,7 +49,7 @@ final class Reported implements ReportListener {
     private final InstantSource clock;
     private final int leavesMax;
     private DataTree tree;
-    /** What came since the target was shown last; null if nothing did. */
+    /** The updates since the state was last published; null if there are none. */
     private @Nullable TreeDraft draft;
 
     private int leaves;

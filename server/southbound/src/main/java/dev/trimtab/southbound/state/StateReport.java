@@ -19,10 +19,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Shows how one backend stands, as a part of its {@link TargetState}. Thread-safe: what is
- * found out last is shown last.
- */
+/** Publishes one backend's status, as a part of its {@link TargetState}. Thread-safe; updates are published in order. */
 public final class StateReport {
     /** Begins the error of a backend that has no way to be read. */
     public static final String CANNOT_BE_READ = "the backend does not tell what it has: ";
@@ -37,7 +34,7 @@ public final class StateReport {
     private final Path state;
     private boolean ended;
     private volatile boolean connected;
-    /** How the backend itself stands to the intended configuration. */
+    /** The backend's own state of synchronization. */
     private String sync = "pending";
 
     private String progress = "";
@@ -182,7 +179,7 @@ public final class StateReport {
         put(sync("refused"), error(reason), contact());
     }
 
-    /** What the backend has refused is about to be sent again. */
+    /** A refused change is about to be sent again. */
     public synchronized void retrying() {
         if (hasRefused()) {
             pending();
@@ -199,7 +196,7 @@ public final class StateReport {
         progress = howFar;
     }
 
-    /** What the backend said last of a change that it is still at work on; empty if there is none. */
+    /** The backend's last progress message on an unfinished change; empty if there is none. */
     public synchronized String progress() {
         return progress;
     }
@@ -208,7 +205,7 @@ public final class StateReport {
         put(sync("unreachable"), error(reason));
     }
 
-    /** What differs between the model and the modules that the backend says it has. */
+    /** The differences between the model and the backend's modules. */
     void modules(List<String> differences) {
         List<Edit> edits = new ArrayList<>();
         edits.add(new Edit.Delete(state.child("module-difference"), "[]"));

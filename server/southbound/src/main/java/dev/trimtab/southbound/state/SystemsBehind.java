@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The systems behind an adapter, as it tells of them in {@code /trimtab-adapter:systems}. Not thread-safe.
  *
- * <p>More than {@value #SYSTEMS_MAX} are not told apart.
+ * <p>More than {@value #SYSTEMS_MAX} are not listed one by one.
  */
 public final class SystemsBehind implements ReportListener {
     private static final String MODULE = "trimtab-adapter";
@@ -35,12 +35,12 @@ public final class SystemsBehind implements ReportListener {
 
     private final Map<String, ObjectNode> systems = new TreeMap<>();
 
-    /** What was made of the entries that have not changed since. News of one system among thousands then reads only that one. */
+    /** The decoded entries, cached so that an update of one system among thousands decodes only that one. */
     private final Map<String, SystemHealth> read = new HashMap<>();
 
     private final Consumer<List<SystemHealth>> listener;
 
-    /** @param listener told of all of them after each change */
+    /** @param listener called with all of them after each change */
     SystemsBehind(Consumer<List<SystemHealth>> listener) {
         this.listener = listener;
     }

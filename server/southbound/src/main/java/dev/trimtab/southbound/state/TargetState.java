@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Shows how one target's backends stand, under {@code /system/targets/target/state}. With named backends, each has an entry in
+ * Publishes the status of one target's backends, under {@code /system/targets/target/state}. With named backends, each has an entry in
  * {@code backend}, and the fields beside that list show the worst one. Thread-safe.
  */
 public final class TargetState {
@@ -68,7 +68,7 @@ public final class TargetState {
         }
     }
 
-    /** Where a backend's fields are. */
+    /** The path of a backend's fields. */
     Path of(String backend) {
         return hasNamedBackends ? state.child(new PathElement("backend", Map.of("name", backend))) : state;
     }

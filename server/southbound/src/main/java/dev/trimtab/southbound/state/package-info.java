@@ -1,4 +1,4 @@
-/** What backends report, and how it is shown as state. */
+/** Receives the backends' reports, and publishes them as state. */
 @NullMarked
 package dev.trimtab.southbound.state;
 

@@ -36,7 +36,7 @@ final class Driver {
     private final SystemClient client;
     private final Ledgers ledgers;
     private final Fence fence;
-    private final Others others;
+    private final ForeignObjects others;
     private final Duration repeatAfter;
     private final Clock clock;
     private final Refusals refusals;
@@ -57,7 +57,7 @@ final class Driver {
         this.system = system;
         this.client = client;
         this.ledgers = ledgers;
-        this.others = new Others(system, client);
+        this.others = new ForeignObjects(system, client);
         this.repeatAfter = repeatAfter;
         this.clock = clock;
         this.refusals = new Refusals(repeatAfter, clock);

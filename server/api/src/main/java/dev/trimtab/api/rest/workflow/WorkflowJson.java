@@ -34,8 +34,8 @@ public final class WorkflowJson {
             triggers.add((trigger.isOfState() ? "what backends report at " : "a change at ") + place.path() + " of "
                     + (place.target().equals("*") ? "any target" : place.target()));
         });
-        if (workflow.definition().timetable() != null) {
-            triggers.add(workflow.definition().timetable().toString());
+        if (workflow.definition().schedule() != null) {
+            triggers.add(workflow.definition().schedule().toString());
         }
         if (!workflow.definition().warnings().isEmpty()) {
             ArrayNode warnings = json.putArray("warnings");
@@ -134,7 +134,7 @@ public final class WorkflowJson {
             case Effect.Child child -> "workflow " + child.workflow();
             case Effect.Timer timer -> timer.retry() ? "the next attempt" : "the time";
             case Effect.Call call -> call.waitingFor().isEmpty() ? call.function() : call.waitingFor();
-            case Effect.News _ -> "an event";
+            case Effect.AwaitEvent _ -> "an event";
         };
     }
 

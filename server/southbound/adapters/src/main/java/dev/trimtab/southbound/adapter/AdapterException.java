@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.adapter;
 
-/** An adapter cannot be loaded or started; the message says why, for whoever configures it. */
+/** An adapter cannot be loaded or started; the message says why, for the operator. */
 public final class AdapterException extends Exception {
     AdapterException(String message) {
         super(message);

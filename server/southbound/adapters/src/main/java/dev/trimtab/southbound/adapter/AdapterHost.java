@@ -52,7 +52,7 @@ public final class AdapterHost implements AutoCloseable {
     private static final String SHARED = "_shared";
     /** How long a connection with new settings waits for the one before it to close. */
     private static final Duration HANDOVER = Duration.ofSeconds(5);
-    /** What adapters serve, by the model of their targets. */
+    /** The model that an adapter serves, by the model of its target. */
     private static final LoadingCache<LoadedModel, LoadedModel> ADAPTER_MODELS = CacheBuilder.newBuilder()
             .weakKeys()
             .softValues()
@@ -65,7 +65,7 @@ public final class AdapterHost implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * What adapters get of the server.
+     * The server's services that adapters use.
      *
      * @param generation see {@link Storage#generation}
      */
@@ -244,7 +244,7 @@ public final class AdapterHost implements AutoCloseable {
         }
     }
 
-    /** What the adapters of a target that run inside the server may use; nothing if it has none. */
+    /** The hosts, repositories and credentials that a target's embedded adapters may use; empty if it has none. */
     public Access access(TargetId target) {
         return new ListedAccess(configured(target, _ -> true), services.credentials());
     }

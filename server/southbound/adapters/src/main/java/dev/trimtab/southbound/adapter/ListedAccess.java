@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 final class ListedAccess implements Access {
     private static final Pattern HOST = Pattern.compile("(?<host>\\[.*]|[^/:]+)(/(?<bits>\\d+))?(:(?<port>\\d+))?");
     private static final Pattern CREDENTIALS = Pattern.compile("[a-zA-Z0-9_][a-zA-Z0-9_.\\-]{0,62}");
-    /** What could lead out of a listed folder of repositories. */
+    /** Matches text that could escape from a listed folder of repositories. */
     private static final Pattern ESCAPE = Pattern.compile("(^|/)\\.\\.(/|$)|[%\\\\?#]");
 
     private static final Map<String, Integer> PORTS =

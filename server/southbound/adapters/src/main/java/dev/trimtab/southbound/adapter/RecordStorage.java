@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An adapter's storage as records of the store, below {@code ledgers/}. A record holds the length of its key, the key and the value. */
 final class RecordStorage implements Storage {
-    /** Of a longer key, the record's key has this much and a digest. */
+    /** A longer key is stored as this many characters and a digest. */
     private static final int KEY_CHARS_MAX = 250;
 
     private static final int BATCH_BYTES_MAX = 4 << 20;

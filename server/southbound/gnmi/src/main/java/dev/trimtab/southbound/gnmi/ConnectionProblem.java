@@ -11,7 +11,7 @@ import java.security.cert.CertificateExpiredException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Says why there is no connection to a backend, and what to do about it. */
+/** Explains why there is no connection to a backend, and how to fix it. */
 final class ConnectionProblem {
     private ConnectionProblem() {}
 

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Paths as one device wants them, and as it answers with them.
+ * Converts paths to and from one device's notation.
  *
  * @param model the target's present one; empty once the target is removed
  */

@@ -127,7 +127,7 @@ record DeviceValues(DevicePaths paths) {
     }
 
     /**
-     * What a device has told of its configuration or its state.
+     * Decodes the configuration or state that a device returns.
      *
      * @throws BackendRefusedException for an answer that is not understood: what it says may be somebody's configuration
      */

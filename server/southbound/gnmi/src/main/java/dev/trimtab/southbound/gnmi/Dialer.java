@@ -18,7 +18,7 @@ interface Dialer extends AutoCloseable {
     /** A channel for what the backend reports. */
     ManagedChannel openForReports(String address) throws DialException;
 
-    /** What is wrong when a call fails in this way, in words for whoever configures the target. */
+    /** Explains a failed call to the operator. */
     String explain(String address, Status status);
 
     @Override

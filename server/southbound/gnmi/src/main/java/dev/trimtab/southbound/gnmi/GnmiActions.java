@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has an adapter carry out YANG actions, on its connection for gNMI. */
+/** Calls an adapter's YANG actions over its gNMI connection. */
 record GnmiActions(GnmiConnection connection) {
     private static final int ACTIONS_MAX = 1000;
     private static final Duration RETRY = Duration.ofSeconds(1);

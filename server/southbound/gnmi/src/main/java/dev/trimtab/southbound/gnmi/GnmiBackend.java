@@ -75,7 +75,7 @@ final class GnmiBackend implements Backend {
     private volatile Set<Path> actions = Set.of();
     private volatile @Nullable Capabilities capabilities;
 
-    /** What the backend said in one session: its modules, or why it does not tell them. */
+    /** The backend's modules in one session, or why it does not list them. */
     private record Capabilities(
             long session, List<Module> modules, @Nullable String refusal) {}
 
@@ -259,7 +259,7 @@ final class GnmiBackend implements Backend {
         }
     }
 
-    /** Also true while the device has not told its modules. */
+    /** Also true while the device has not listed its modules. */
     private boolean hasModuleOf(SchemaNode node) {
         Capabilities known = capabilities;
         return known == null

@@ -66,8 +66,8 @@ final class GnmiConnection implements AutoCloseable {
     }
 
     /**
-     * Begins a call that may be told more than the server can take in. It has a connection of its own: one that is full would hold up the
-     * answers to changes.
+     * Begins a call that may stream more than the server can consume. It has its own connection, because a full one would delay the
+     * responses to Sets.
      */
     void report(Consumer<Channel> call) {
         try {
@@ -110,7 +110,7 @@ final class GnmiConnection implements AutoCloseable {
         }
     }
 
-    /** Looks at the channel's state, asks for a connection, and comes back when the state changes. */
+    /** Checks the channel's state, requests a connection, and runs again when the state changes. */
     private void follow(ManagedChannel opened, String place) {
         ConnectivityState state = opened.getState(true);
         if (enter(opened, state == ConnectivityState.READY)) {

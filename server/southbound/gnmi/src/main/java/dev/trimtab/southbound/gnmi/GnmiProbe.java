@@ -16,7 +16,7 @@ public final class GnmiProbe {
 
     private GnmiProbe() {}
 
-    /** Whether an address has answered in gNMI, and how it went in words. */
+    /** Whether an address has answered in gNMI, with a message for the operator. */
     public record Result(boolean answers, String message) {}
 
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */

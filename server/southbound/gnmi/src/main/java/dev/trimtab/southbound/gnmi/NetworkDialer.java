@@ -111,7 +111,7 @@ final class NetworkDialer implements Dialer {
     }
 
     /**
-     * What each call says about who asks. Whoever may configure targets chooses the address, so a secret goes only to a backend whose
+     * The login that each call carries. Anyone who may configure targets chooses the address, so a secret goes only to a backend whose
      * certificate the same credentials' CA has signed.
      */
     private static Metadata login(Credentials credentials) {

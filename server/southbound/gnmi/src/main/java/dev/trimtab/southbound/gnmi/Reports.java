@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Reports implements ClientResponseObserver<SubscribeRequest, SubscribeResponse> {
     private static final Logger log = LoggerFactory.getLogger(Reports.class);
-    /** What a device says that will answer the same question in the same way again. */
+    /** The status codes for which a retry would fail in the same way. */
     private static final Set<Status.Code> FOR_GOOD = Set.of(Status.Code.UNIMPLEMENTED, Status.Code.INVALID_ARGUMENT);
 
     private final TargetId target;

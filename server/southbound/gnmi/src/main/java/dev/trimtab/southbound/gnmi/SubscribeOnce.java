@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** Reads what is at a path with a subscription that ends when everything is told. */
+/** Reads a path with a subscription in the mode ONCE. */
 final class SubscribeOnce implements StreamObserver<SubscribeResponse> {
     private static final int NOTIFICATIONS_MAX = 100_000;
 

@@ -38,7 +38,7 @@ final class Locks {
         }
     }
 
-    /** Says whether the candidate may differ from running. */
+    /** Records whether the candidate may differ from running. */
     void setDirty(boolean mayDiffer) {
         isDirty = mayDiffer;
     }

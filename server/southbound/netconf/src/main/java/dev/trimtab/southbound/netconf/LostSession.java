@@ -18,7 +18,7 @@ final class LostSession {
 
     private final Deque<List<String>> earlier = new ArrayDeque<>();
 
-    /** What a session knows of those before it. */
+    /** The state that a session inherits from the sessions before it. */
     record Earlier(List<List<String>> sessions) {
         /** Ends a session on the device if it is one of them. */
         void kill(NetconfSession session, String id) throws IOException {

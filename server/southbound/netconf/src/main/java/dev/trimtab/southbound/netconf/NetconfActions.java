@@ -19,7 +19,7 @@ import java.util.List;
 record NetconfActions(NetconfConnection connection, XmlData codec) {
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    /** Whether a device with these modules has an action. With none it has not told them. */
+    /** Whether a device with these modules has an action. An empty list means that its modules are unknown. */
     static boolean isOffered(SchemaAction action, List<Backend.Module> modules) {
         String module = action.input().module();
         return !DeviceModule.isOfProtocol(module)

@@ -30,7 +30,7 @@ public record NetconfProbe(ConnectionSettings settings, CredentialSource credent
         }
     }
 
-    /** What the device offers, in words. */
+    /** The device's capabilities, as a message for the operator. */
     public String describe() throws IOException {
         try (var ssh = new SshDialer();
                 NetconfSession session = open(ssh)) {

@@ -106,7 +106,7 @@ final class StatePoller {
         return done;
     }
 
-    /** What cannot be read is no longer shown. */
+    /** State that cannot be read is no longer shown. */
     private List<Backend.Reading> read(SchemaNode top) {
         try {
             List<Backend.Reading> found =

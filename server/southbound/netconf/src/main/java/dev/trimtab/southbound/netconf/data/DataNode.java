@@ -92,7 +92,7 @@ public final class DataNode {
         return schema.keyNodes().stream().flatMap(key -> instances(key).values().stream());
     }
 
-    /** What tells it from its siblings of the same name. */
+    /** Its identity among the siblings of the same name. */
     List<String> id() {
         return schema.kind() == Kind.LEAF_LIST
                 ? List.of(canonical())

@@ -57,7 +57,7 @@ public final class EditPlan {
         return node.schema().isKey() ? Stream.of(node) : node.children().flatMap(EditPlan::keysBelow);
     }
 
-    /** What has to be read first; empty if the change only sets leaves, below keys that the device cannot spell in another way. */
+    /** The subtrees to read first; empty if the change only sets leaves, below keys that the device cannot spell in another way. */
     public Optional<SubtreeFilter> filter() {
         if (deletes.isEmpty()
                 && writtenKeys().noneMatch(key -> key.schema().type().hasCanonicalForm())

@@ -60,7 +60,7 @@ public final class JsonData {
                 schema, value.isFloatingPointNumber() ? value.decimalValue().toPlainString() : value.asText());
     }
 
-    /** What a tree has at a path. A node that the model lacks is an empty object, so that readers name it. */
+    /** The value of a tree at a path. A node that the model lacks is an empty object, so that readers name it. */
     public static Optional<byte[]> at(DataNode root, Path path) {
         boolean isObject = path.isRoot() || !path.elements().getLast().keys().isEmpty();
         DataNode node = root.find(isObject ? path : path.parent());

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Tells the messages of a stream apart: by an end mark, or in chunks. Source: RFC 6242, section 4. Not thread-safe. */
+/** Splits a stream into messages: by an end mark, or in chunks. Source: RFC 6242, section 4. Not thread-safe. */
 final class Framing {
     private static final String END = "]]>]]>";
     private static final int SIZE_DIGITS_MAX = 10;

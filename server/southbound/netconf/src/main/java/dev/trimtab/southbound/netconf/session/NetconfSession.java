@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** One session. RPCs take turns. Any {@link IOException} ends the session, since the next reply could not be told from this one. Thread-safe. */
+/**
+ * One session. RPCs run one at a time. Any {@link IOException} ends the session, since replies could no longer be matched to requests.
+ * Thread-safe.
+ */
 public final class NetconfSession implements AutoCloseable {
     private static final String BASE = "urn:ietf:params:netconf:base:";
 

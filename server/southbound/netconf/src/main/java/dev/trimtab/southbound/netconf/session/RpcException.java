@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The device has answered with errors. The message has its words and paths, and not the values of {@code error-info}, which may be secret. */
+/**
+ * The device has answered with errors. The message has its messages and paths, and not the values of {@code error-info}, which may be
+ * secret.
+ */
 public final class RpcException extends Exception {
     private static final long serialVersionUID = 1;
     private static final int ERRORS_MAX = 5;

@@ -48,7 +48,7 @@ public final class SshDialer implements AutoCloseable {
 
     private final SshClient client = SshClient.setUpDefaultClient();
 
-    /** What one connection accepts, and what it was shown. */
+    /** The host keys that one connection accepts, and the key that the device presented. */
     private record Contact(KnownHosts pinned, AtomicReference<@Nullable PublicKey> shown) {
         Contact(KnownHosts pinned) {
             this(pinned, new AtomicReference<>());

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Tells what others made at one system from what the adapter made there, also when that arrived late. */
-final class Others {
+final class ForeignObjects {
     private final URI system;
     private final SystemClient client;
 
-    Others(URI system, SystemClient client) {
+    ForeignObjects(URI system, SystemClient client) {
         this.system = system;
         this.client = client;
     }

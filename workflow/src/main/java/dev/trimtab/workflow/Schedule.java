@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The times at which a workflow is started without anybody asking. Immutable, with {@code equals} by content. */
-public sealed interface Timetable {
+public sealed interface Schedule {
     /** The first time after another one. */
     Instant next(Instant after);
 
     /** Again and again. */
-    record Every(Duration time) implements Timetable {
+    record Every(Duration time) implements Schedule {
         @Override
         public Instant next(Instant after) {
             return after.plus(time);
@@ -25,7 +25,7 @@ public sealed interface Timetable {
     }
 
     /** As the program {@code cron} has it: in UTC, or in the time zone that {@code CRON_TZ=} names before the fields. */
-    record At(String text, Cron cron, ZoneId zone) implements Timetable {
+    record At(String text, Cron cron, ZoneId zone) implements Schedule {
         private static final Pattern ZONED = Pattern.compile("\\s*CRON_TZ=(\\S*)\\s+(.*)", Pattern.DOTALL);
         private static final ZoneId UTC = ZoneId.of("UTC");
 

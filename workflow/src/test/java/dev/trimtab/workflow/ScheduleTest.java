@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TimetableTest {
+class ScheduleTest {
     /** Thursday, 17 December 2026. */
     private static final Instant NOON = Instant.parse("2026-12-17T12:00:30Z");
 
@@ -29,7 +29,7 @@ class TimetableTest {
         "0 0 1 * 1,        2026-12-21T00:00:00Z", // the first, or any Monday
     })
     void theNextTimeIsTheFirstThatFitsAllFields(String cron, Instant next) {
-        assertThat(Timetable.At.parse(cron).next(NOON)).isEqualTo(next);
+        assertThat(Schedule.At.parse(cron).next(NOON)).isEqualTo(next);
     }
 
     /** In Rome the clocks go forward on 28 March 2027 at 01:00 UTC, and back on 31 October at 01:00 UTC. */
@@ -46,8 +46,7 @@ class TimetableTest {
         "0 * 1 7 *,    2026-12-17T12:00:00Z, 2027-06-30T22:00:00Z",
     })
     void aScheduleFollowsItsTimeZone(String cron, Instant after, Instant next) {
-        assertThat(Timetable.At.parse("CRON_TZ=Europe/Rome " + cron).next(after))
-                .isEqualTo(next);
+        assertThat(Schedule.At.parse("CRON_TZ=Europe/Rome " + cron).next(after)).isEqualTo(next);
     }
 
     @ParameterizedTest
@@ -70,6 +69,6 @@ class TimetableTest {
                 "0 0 30 2 *"
             })
     void whatIsNoTimeIsRefused(String cron) {
-        assertThatIllegalArgumentException().isThrownBy(() -> Timetable.At.parse(cron));
+        assertThatIllegalArgumentException().isThrownBy(() -> Schedule.At.parse(cron));
     }
 }

@@ -10,18 +10,18 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The targets and models that may stand otherwise after some changes. Not thread-safe. */
-final class Touched {
+/** The targets and models whose status some changes may have affected. Not thread-safe. */
+final class AffectedStatus {
     private static final int ENTRY = 3;
 
-    /** What is below these decides who sees which targets. */
+    /** The subtrees that decide who sees which targets. */
     private static final Set<String> RIGHTS = Set.of("roles", "bindings", "loops");
 
     private final Set<TargetId> targets = new HashSet<>();
     private final Set<ModelId> models = new HashSet<>();
     private boolean everything;
 
-    Touched(List<Change> changes) {
+    AffectedStatus(List<Change> changes) {
         for (Change change : changes) {
             if (change.target().equals(TargetId.SYSTEM)) {
                 change.edits().stream().map(Edit::path).forEach(this::add);

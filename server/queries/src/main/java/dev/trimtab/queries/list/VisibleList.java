@@ -14,16 +14,16 @@ import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 
 /**
- * What a reader sees of one list. For one thread.
+ * The part of one list that a reader may see. Not thread-safe.
  *
  * @param visibility asked only where part of the list may be hidden
  * @param existence which defaults are in use
  */
-record Sight(Instance list, Visibility visibility, Existence existence) {
+record VisibleList(Instance list, Visibility visibility, Existence existence) {
 
     /** @param defaults whether a default that is in use counts as a value */
-    static Sight of(VisibleTarget target, Instance list, boolean defaults) {
-        return new Sight(
+    static VisibleList of(VisibleTarget target, Instance list, boolean defaults) {
+        return new VisibleList(
                 list,
                 target.visibility().seesAllOf(list.path()) ? Visibility.ALL : target.visibility(),
                 defaults ? target.view().snapshot().existence() : Existence.STORED);
@@ -33,7 +33,7 @@ record Sight(Instance list, Visibility visibility, Existence existence) {
         return visibility.seesAllOf(list.path());
     }
 
-    /** Those of the list's entries that the reader sees; nothing else may depend on the others, not even a position. */
+    /** The entries that the reader may see. No answer may depend on the others, not even a position. */
     List<DataContainerNode> seen(List<DataContainerNode> entries) {
         return seesEverything()
                 ? entries

@@ -12,21 +12,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What backends answered to the newest transactions that a reader knows of. Not thread-safe. */
-final class Answers {
-    /** Most transactions that are watched. What became of an older one, the answers to newer ones say too. */
+/** The backends' results for the newest transactions that a reader knows. Not thread-safe. */
+final class RecentResults {
+    /** Most transactions that are watched. The results of newer ones imply that of an older one. */
     static final int WATCHED_MAX = 100;
 
     private final Outcomes outcomes;
     private final Deque<Watched> watched = new ArrayDeque<>();
 
     /**
-     * A transaction and what the reader was told of it.
+     * A transaction and the results that were sent to the reader.
      *
      * @param open targets whose backends have not confirmed it, each with the revision it led to
      */
     private record Watched(long index, Map<TargetId, Revision> open, Map<TargetId, TargetResult> told) {
-        /** Whether that is news. */
+        /** Whether the result is new to the reader. */
         boolean tell(TargetResult result) {
             if (result.status() != TargetResult.Status.REFUSED) {
                 open.remove(result.target());
@@ -38,11 +38,11 @@ final class Answers {
         }
     }
 
-    Answers(Outcomes outcomes) {
+    RecentResults(Outcomes outcomes) {
         this.outcomes = outcomes;
     }
 
-    /** Watches a transaction from here on; answers with what there is already. */
+    /** Starts to watch a transaction, and returns its results so far. */
     List<TargetResult> watch(Transaction transaction) {
         watched.addLast(new Watched(transaction.index(), new HashMap<>(transaction.revisions()), new HashMap<>()));
         if (watched.size() > WATCHED_MAX) {
@@ -51,7 +51,7 @@ final class Answers {
         return news(watched.getLast());
     }
 
-    /** What came since it was asked for last, to the oldest transaction first. */
+    /** The results since the last call, of the oldest transaction first. */
     List<TargetResult> news() {
         return watched.stream().flatMap(one -> news(one).stream()).toList();
     }

@@ -19,19 +19,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What each backend may hold.
+ * The configurations that each backend may hold.
  *
  * <p>The store has the revisions. Their configurations pass by when the log is replayed at a start, so this must exist before that.
  * Thread-safe.
  */
-public final class Holdings {
+public final class SentRevisionsByBackend {
     private final ResultStore store;
     private final Map<BackendId, Set<Revision>> revisions;
     private final Map<TargetId, List<BackendId>> backends;
     private final Map<BackendId, Map<Revision, TargetSnapshot>> replayed = new HashMap<>();
     private final Map<BackendId, SentRevisions> held = new HashMap<>();
 
-    public Holdings(ResultStore store, Targets targets) {
+    public SentRevisionsByBackend(ResultStore store, Targets targets) {
         this.store = store;
         this.revisions = store.held();
         this.backends = revisions.keySet().stream().collect(Collectors.groupingBy(BackendId::target));
@@ -53,7 +53,7 @@ public final class Holdings {
         }
     }
 
-    /** A target that is removed lets go of its backends. One that gets its name later has nothing there. */
+    /** A removed target releases its backends. A later target of the same name starts with nothing there. */
     private synchronized void forget(TargetId target) {
         backends.getOrDefault(target, List.of()).forEach(replayed::remove);
         held.keySet().stream()
@@ -62,7 +62,7 @@ public final class Holdings {
                 .forEach(backend -> requireNonNull(held.remove(backend)).handOver());
     }
 
-    /** What a new reconciler begins with; the one before it must not send any more. */
+    /** The revisions for a new reconciler; its predecessor can no longer send. */
     public synchronized SentRevisions take(BackendId backend) {
         SentRevisions before = held.get(backend);
         SentRevisions now = before == null ? new SentRevisions(backend, store, snapshots(backend)) : before.handOver();

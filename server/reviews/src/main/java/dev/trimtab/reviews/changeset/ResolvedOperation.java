@@ -39,18 +39,18 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
  *
  * @param value what it writes there; null for a removal, and for what is no value of the model
  */
-record Placed(
+record ResolvedOperation(
         LoadedModel model,
         Operation operation,
         Instance at,
         @Nullable NormalizedNode value) {
     /** @throws dev.trimtab.engine.failure.FailureException if the model has no such place, or the value does not fit it at all */
-    static Placed of(LoadedModel model, Operation operation, Optional<VisibleTarget> present) {
+    static ResolvedOperation of(LoadedModel model, Operation operation, Optional<VisibleTarget> present) {
         NormalizedNode stored =
                 present.map(target -> target.view().snapshot().root()).orElse(null);
         Instance at = PathResolver.resolve(model, CanonicalPaths.of(model, operation.path(), stored));
         Value value = operation.value();
-        return new Placed(
+        return new ResolvedOperation(
                 model,
                 operation,
                 at,
@@ -85,7 +85,7 @@ record Placed(
     }
 
     /**
-     * What stands there, as far as the operation reaches; null if nothing does.
+     * The present value within the operation's scope; null if there is none.
      *
      * @param present the target as somebody sees it; empty where there is none
      */
@@ -105,7 +105,7 @@ record Placed(
                 operation instanceof Operation.Update && value != null ? MergeReach.in(present, value) : present);
     }
 
-    /** Fingerprints of the secrets that are masked in what is {@link #standing} there. */
+    /** Fingerprints of the secrets that are masked in {@link #standing}. */
     Map<String, Long> secrets(Optional<VisibleTarget> present) {
         return present.filter(
                         target -> at.schema().hasSecrets() && target.model().equals(model))
@@ -227,7 +227,7 @@ record Placed(
     }
 
     /** Whether nothing is left of {@code earlier}, an operation below this one that came before it. */
-    boolean replaces(Placed earlier) {
+    boolean replaces(ResolvedOperation earlier) {
         if (keepsSecrets()) {
             return false; // they may be in the earlier one
         }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Tells one principal how instances stand: at first all that have not ended, then those that stand otherwise, about once a second. Of an
  * instance that has changed often it tells the end only. Not thread-safe.
  */
-public final class InstanceNews {
+public final class InstanceUpdates {
     private static final Duration PACE = Duration.ofSeconds(1);
 
     private final Instances instances;
@@ -35,7 +35,7 @@ public final class InstanceNews {
     }
 
     /** @param changes grows with each change of an instance */
-    InstanceNews(Instances instances, LongSupplier changes, Supplier<Predicate<Instance>> visible) {
+    InstanceUpdates(Instances instances, LongSupplier changes, Supplier<Predicate<Instance>> visible) {
         this.instances = instances;
         this.changes = changes;
         this.visible = visible;
