@@ -12,6 +12,7 @@ import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
@@ -126,7 +127,7 @@ public final class Southbound implements Backends, AutoCloseable {
             TransactionService transactions,
             ApplyObserver observer,
             BiPredicate<TargetId, Path> environment) {
-        transactions.askForEffects(new BackendEffects(targets, controllers::of));
+        transactions.extend(CommitPorts.of(new BackendEffects(targets, controllers::of)));
         shared.push(supervisor.start(reports));
         shared.push(supervisor.start(results));
         // Before any reconciler reads a tree, so that none misses a change.

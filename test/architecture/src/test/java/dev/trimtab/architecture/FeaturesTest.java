@@ -116,6 +116,14 @@ class FeaturesTest {
                 .isEmpty();
     }
 
+    @ArchTest
+    static void kernelNamesNoSettingOfAFeature(JavaClasses unused) throws IOException {
+        assertThat(linesOf(
+                        Pattern.compile("(/system/|\")(alarms|approvals|git|loops|services|telemetry|workflows)[/\"]"),
+                        "server/core"))
+                .allMatch(line -> line.contains("Records.java"), "is a quota of the store");
+    }
+
     /** Names are strings, which the classes' dependencies do not show. */
     @ArchTest
     static void genericCodeNamesNoModel(JavaClasses unused) throws IOException {

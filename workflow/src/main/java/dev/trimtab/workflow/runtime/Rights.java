@@ -22,11 +22,15 @@ record Rights(Authorizer authorizer) {
 
     /** What events tell a workflow of a target: what it may read, and never a secret. */
     VisibleTarget seenBy(Principal workflow, TargetView view) {
-        Authorizer masked = (who, action, where) ->
-                action == Action.REVEAL ? PolicyDecision.NOTHING : authorizer.decide(who, action, where);
         TargetId target = view.snapshot().target();
         PolicyDecision readable = authorizer.decide(workflow, Action.READ, target);
         return new VisibleTarget(
-                view, masked.visibility(readable, workflow, target, view.model().root()));
+                view,
+                authorizer.visibility(
+                        readable,
+                        () -> PolicyDecision.NOTHING,
+                        workflow,
+                        target,
+                        view.model().root()));
     }
 }

@@ -3,7 +3,6 @@ package dev.trimtab.access.policy;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.TargetView;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>A decision depends on what is asked and on what is configured, and is kept for as long as both stay the same. When the policy cannot be
  * evaluated nobody is let in, and nobody is told that something does not exist: the answer is that the server is unavailable.
  */
-public final class PolicyAuthorizer implements Authorizer {
+public final class PolicyAuthorizer implements AlarmAuthorizer {
     /** Most decisions kept; one is needed per set of groups, subject, action and target in use. */
     private static final int DECISIONS_MAX = 100_000;
 

@@ -5,6 +5,7 @@ import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.StopValue;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.port.action.Actions;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -16,6 +17,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.runtime.Library;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The ports through which a module adds to the server. A feature is made when a node begins to lead, and closed when that ends. Its
@@ -49,6 +51,11 @@ public interface Feature extends RestExtension, AutoCloseable {
     /** Its owners of values. */
     default List<OwnerSource> owners() {
         return List.of();
+    }
+
+    /** Selects the principals who commit the change requests of an author that it knows. */
+    default Optional<Predicate<Principal>> reviewers(String author) {
+        return Optional.empty();
     }
 
     /** Updates the state that it derives from a target's configuration. */

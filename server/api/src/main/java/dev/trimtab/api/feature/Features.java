@@ -5,6 +5,7 @@ import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.CloseStack;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The features of one leader, connected to its services. */
 public final class Features implements FeaturePorts, AutoCloseable {
@@ -37,7 +39,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
             stops.addAll(gather(Feature::stops));
             platform.transactions()
                     .extend(new CommitPorts(
-                            checks, stops, atMostOne(Feature::renderer), gather(Feature::commitObservers)));
+                            checks,
+                            stops,
+                            atMostOne(Feature::renderer),
+                            Optional.empty(),
+                            gather(Feature::commitObservers)));
             all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::metrics)::run));
         } catch (RuntimeException e) {
             parts.close();
@@ -73,6 +79,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
     @Override
     public UnfinishedWork unfinishedWork() {
         return atMostOne(Feature::unfinishedWork).orElse(UnfinishedWork.NONE);
+    }
+
+    @Override
+    public Optional<Predicate<Principal>> reviewers(String author) {
+        return atMostOne(feature -> feature.reviewers(author));
     }
 
     @Override

@@ -1,10 +1,13 @@
 package dev.trimtab.api.platform;
 
 import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** What the services and other features ask of all features together. Complete before the first request. */
 public interface FeaturePorts {
@@ -13,6 +16,8 @@ public interface FeaturePorts {
     List<AlarmSource> alarms();
 
     UnfinishedWork unfinishedWork();
+
+    Optional<Predicate<Principal>> reviewers(String author);
 
     void beforeRead(TargetId target);
 }

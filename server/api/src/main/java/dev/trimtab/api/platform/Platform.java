@@ -75,7 +75,7 @@ public final class Platform {
         picks = new PickService(base.plugins());
         changeSets = new ChangeSets(store, base.transactions(), reads, base.clock());
         events = new Events(store, history, reads, targets, base.models(), changeSets, base.eventStreamsMax());
-        changeRequests = new ChangeRequests(kernel, changeSets);
+        changeRequests = new ChangeRequests(kernel, changeSets, features::reviewers);
 
         workflows = new Workflows(
                 new WorkflowServices(

@@ -9,6 +9,7 @@ import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identities;
 import dev.trimtab.access.identity.TestAccounts;
 import dev.trimtab.access.identity.Tokens;
+import dev.trimtab.access.policy.AlarmAuthorizer;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.feature.Features;
 import dev.trimtab.api.memory.RequestMemory;
@@ -148,7 +149,7 @@ public final class RestFixture implements AutoCloseable {
         var models = new Models(SYSTEM, OTHERS);
         var targets = new Targets(new ChangeFeed(1000));
         Clock clock = Clock.systemUTC();
-        Authorizer authorizer = RestFixture::access;
+        AlarmAuthorizer authorizer = RestFixture::access;
         audit = audit(folder, authorizer, clock);
         transactions = new TransactionService(
                 store,

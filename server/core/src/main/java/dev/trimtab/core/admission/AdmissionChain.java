@@ -41,9 +41,11 @@ public final class AdmissionChain {
         return memory;
     }
 
-    public void extend(List<AdmissionCheck> more, List<StopValue> values) {
+    public synchronized void extend(List<AdmissionCheck> more, List<StopValue> values) {
         more.forEach(this::add);
-        stops = new Stops(stops.authorizer(), values);
+        stops = new Stops(
+                stops.authorizer(),
+                Stream.concat(stops.values().stream(), values.stream()).toList());
     }
 
     /** Every later command has to pass it. */

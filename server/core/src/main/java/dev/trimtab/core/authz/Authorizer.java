@@ -2,7 +2,10 @@ package dev.trimtab.core.authz;
 
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The one policy decision point. Thread-safe and quick. */
 @FunctionalInterface
@@ -22,12 +25,26 @@ public interface Authorizer {
      * @param root of the target's model; of one without secrets nobody has to say who may read them
      */
     default Visibility visibility(PolicyDecision decision, Principal principal, TargetId target, SchemaNode root) {
+        return visibility(decision, () -> decide(principal, Action.REVEAL, target), principal, target, root);
+    }
+
+    /** The same with a given decision on secrets. */
+    default Visibility visibility(
+            PolicyDecision decision,
+            Supplier<PolicyDecision> secrets,
+            Principal principal,
+            TargetId target,
+            SchemaNode root) {
         // The secrets of the server itself are credentials, which no role reads back (ADR 97).
         if (target.equals(TargetId.SYSTEM)) {
-            return new AlarmRights(this, principal).beside(decision.visibility(PolicyDecision.NOTHING));
+            return decision.visibility(PolicyDecision.NOTHING);
         }
-        Visibility byRights = decision.visibility(
-                root.hasSecrets() ? decide(principal, Action.REVEAL, target) : PolicyDecision.EVERYTHING);
+        Visibility byRights = decision.visibility(root.hasSecrets() ? secrets.get() : PolicyDecision.EVERYTHING);
         return root.hasWriteOnly() ? new WithoutWriteOnly(byRights, root) : byRights;
+    }
+
+    /** Decides on a node that has the rights of another resource, in place of its own. Empty for every other node. */
+    default Optional<Boolean> delegated(Principal principal, Action action, TargetId target, Path node) {
+        return Optional.empty();
     }
 }

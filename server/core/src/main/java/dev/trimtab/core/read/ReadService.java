@@ -1,7 +1,6 @@
 package dev.trimtab.core.read;
 
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -114,16 +113,17 @@ public final class ReadService {
                 : Optional.empty();
     }
 
-    /** As {@link #find}, for work on one node. Somebody who sees nothing else of {@code system} still reaches their alarms. */
+    /** As {@link #find}, for work on one node. A node with {@linkplain Authorizer#delegated delegated} rights needs none on its target. */
     public Optional<VisibleTarget> toward(Principal principal, TargetId target, Path node) {
         return find(principal, Action.READ, target)
-                .or(() -> AlarmRights.resourceOf(target, node)
-                        .filter(new AlarmRights(authorizer, principal)::mayRead)
+                .or(() -> authorizer
+                        .delegated(principal, Action.READ, target, node)
+                        .filter(Boolean::booleanValue)
                         .map(_ -> seen(principal, PolicyDecision.NOTHING, targets.require(target))));
     }
 
-    /** Shows of {@code system} only the alarms that {@code principal} may see. */
-    public Visibility alarms(Principal principal) {
+    /** Shows of {@code system} only the nodes that {@code principal} sees by delegated rights. */
+    public Visibility delegated(Principal principal) {
         return authorizer.visibility(
                 PolicyDecision.NOTHING,
                 principal,

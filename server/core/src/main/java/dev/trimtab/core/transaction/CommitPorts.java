@@ -11,8 +11,13 @@ public record CommitPorts(
         List<AdmissionCheck> checks,
         List<StopValue> stops,
         Optional<Renderer> renderer,
+        Optional<EffectSource> effects,
         List<CommitObserver> observers) {
     public static CommitPorts of(Renderer renderer) {
-        return new CommitPorts(List.of(), List.of(), Optional.of(renderer), List.of());
+        return new CommitPorts(List.of(), List.of(), Optional.of(renderer), Optional.empty(), List.of());
+    }
+
+    public static CommitPorts of(EffectSource effects) {
+        return new CommitPorts(List.of(), List.of(), Optional.empty(), Optional.of(effects), List.of());
     }
 }

@@ -47,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ public final class TransactionService implements AutoCloseable {
     private final ConfirmedCommits confirmedCommits;
     private final ClientArbitration arbitration;
     private final DestructiveEffects effects;
-    private volatile List<CommitObserver> observers = List.of();
+    private final List<CommitObserver> observers = new CopyOnWriteArrayList<>();
 
     public TransactionService(
             ConfigStore store,
@@ -195,16 +196,12 @@ public final class TransactionService implements AutoCloseable {
         return term;
     }
 
-    /** Called once, before the first command of a client. */
+    /** Connects delivery and the features, before the first command of a client. */
     public void extend(CommitPorts ports) {
         admission().extend(ports.checks(), ports.stops());
         ports.renderer().ifPresent(claims()::renderWith);
-        observers = ports.observers();
-    }
-
-    /** Sets the source of destructive effects. */
-    public void askForEffects(EffectSource source) {
-        effects.askOf(source);
+        ports.effects().ifPresent(effects::askOf);
+        observers.addAll(ports.observers());
     }
 
     /** The claims of rendered values on all targets. */

@@ -53,7 +53,7 @@ final class AlarmChanges {
         List<Edit> edits = TreeEdits.edits(place, told.node(), now.node());
         told = now;
         TargetView system = sources.targets().require(TargetId.SYSTEM);
-        Visibility entries = sources.reads().alarms(principal);
+        Visibility entries = sources.reads().delegated(principal);
         List<Edit> visible = edits.stream()
                 .filter(edit -> !edit.path().elements().getLast().name().equals("is-fresh"))
                 .flatMap(edit -> VisibleEdits.of(system.model(), List.of(edit), entries).stream())

@@ -36,7 +36,6 @@ public final class ChangeRequests {
     private final RequestAccess access;
     private final Filing filing;
     private final ApprovalGate gate;
-    private volatile Reviewers reviewers = _ -> Optional.empty();
 
     /** Finds the reviewers who commit an author's requests. The answer is not cached. */
     @FunctionalInterface
@@ -48,11 +47,11 @@ public final class ChangeRequests {
     /** A request as one principal sees it. */
     public record View(ChangeRequest request, Status status, boolean mayDecide, boolean mayWithdraw) {}
 
-    public ChangeRequests(Kernel kernel, ChangeSets changeSets) {
+    public ChangeRequests(Kernel kernel, ChangeSets changeSets, Reviewers reviewers) {
         this.kernel = kernel;
         this.changeSets = changeSets;
-        this.requests = new RequestStore(kernel, changeSets, author -> reviewers.of(author));
-        this.access = new RequestAccess(kernel.authorizer(), requests, author -> reviewers.of(author));
+        this.requests = new RequestStore(kernel, changeSets, reviewers);
+        this.access = new RequestAccess(kernel.authorizer(), requests, reviewers);
         this.filing = new Filing(kernel, changeSets, requests);
         this.gate = new ApprovalGate(kernel, requests, filing);
         changeSets
@@ -60,11 +59,6 @@ public final class ChangeRequests {
                 .share((principal, set) -> access.view(principal, requests.stored(set))
                         .filter(View::mayDecide)
                         .isPresent());
-    }
-
-    /** For the one feature whose authors have reviewers. */
-    public void provide(Reviewers port) {
-        reviewers = port;
     }
 
     /** Takes secrets out of all requests, also those that have ended, and gives the ids of those that had some. */

@@ -5,7 +5,6 @@ import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.admission.Call;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -127,8 +126,8 @@ public final class ActionService {
     }
 
     private boolean mayCall(Principal principal, TargetId target, Path path) {
-        return AlarmRights.resourceOf(target, path)
-                .map(new AlarmRights(authorizer, principal)::mayCall)
+        return authorizer
+                .delegated(principal, Action.CALL, target, path)
                 .orElseGet(
                         () -> authorizer.decide(principal, Action.CALL, target).allows(path));
     }

@@ -1,8 +1,8 @@
 package dev.trimtab.feature.alarms;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.access.policy.AlarmRights;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.port.action.ActionHandler;

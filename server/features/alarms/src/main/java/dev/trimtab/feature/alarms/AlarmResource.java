@@ -2,6 +2,7 @@ package dev.trimtab.feature.alarms;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.access.policy.AlarmRights;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
@@ -9,7 +10,6 @@ import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.AlarmRights;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Severity;

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The control loops of a server, as people see them. Thread-safe. */
 public final class Loops {
@@ -66,8 +67,7 @@ public final class Loops {
 
     /** Puts the guard rails in force, and lets reviewers at the proposals. Called once, before any request. */
     List<AdmissionCheck> guard() {
-        requests.provide(
-                author -> Optional.ofNullable(section.in(targets).get(author)).map(loop -> loop::isReviewedBy));
+
         return List.of(
                 new LoopSettings(section),
                 new BackOffs(section, marks),
@@ -167,5 +167,9 @@ public final class Loops {
     /** How many proposals wait. */
     public int waiting(Loop loop) {
         return changeSets.submitted().of(loop.name()).size();
+    }
+
+    Optional<Predicate<Principal>> reviewers(String author) {
+        return Optional.ofNullable(section.in(targets).get(author)).map(loop -> loop::isReviewedBy);
     }
 }

@@ -8,6 +8,7 @@ import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.StopValue;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.runtime.controller.Controller;
@@ -15,6 +16,8 @@ import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Keeps control loops inside their guard rails. */
 public final class LoopsFeature implements Feature {
@@ -41,6 +44,11 @@ public final class LoopsFeature implements Feature {
     @Override
     public List<StopValue> stops() {
         return List.of(new StopValue(RulePattern.parse("/system/loops/loop/mode"), "\"paused\""));
+    }
+
+    @Override
+    public Optional<Predicate<Principal>> reviewers(String author) {
+        return loops.reviewers(author);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.EffectSource;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -16,7 +17,7 @@ final class HiddenEffectsTest {
     void effectOnAHiddenTargetIsToldAtTheInstancesTarget() {
         try (var lab = new Lab()) {
             lab.commit(Lab.net("a", "{'vlan':1}"));
-            lab.transactions.askForEffects(new CoreLosesData());
+            lab.transactions.extend(CommitPorts.of(new CoreLosesData()));
             var delete = new Command(Lab.ALICE, List.of(Lab.delete("acme", "/net[name=a]")));
 
             assertThat(List.of(

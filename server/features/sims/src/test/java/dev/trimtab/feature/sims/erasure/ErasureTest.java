@@ -44,6 +44,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -202,7 +203,7 @@ class ErasureTest {
             assertThat(new Erasures(
                                     kernel,
                                     sets,
-                                    new ChangeRequests(kernel, sets),
+                                    new ChangeRequests(kernel, sets, _ -> Optional.empty()),
                                     new Ownership(kernel, List::of),
                                     holder)
                             .erase(ADMIN, SAFE, List.of(box), _ -> true)

@@ -1,6 +1,10 @@
-package dev.trimtab.core.authz;
+package dev.trimtab.access.policy;
 
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.PolicyDecision.Access;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.engine.json.Visibility;
@@ -42,7 +46,7 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
     }
 
     /** The resource of the alarm that a path is at or below; empty for any other path. */
-    public static Optional<Resource> resourceOf(TargetId target, Path path) {
+    static Optional<Resource> resourceOf(TargetId target, Path path) {
         return target.equals(TargetId.SYSTEM) && path.elements().size() >= ENTRY_DEPTH && isOnTheWay(path)
                 ? resource(path.elements().get(ENTRY_DEPTH - 1))
                 : Optional.empty();
