@@ -32,7 +32,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One node of a cluster: its ports stay open and its member runs, while {@link Roles} starts and closes the services behind them. */
+/** One node of a cluster: its ports stay open and its member runs, while {@link LeadershipManager} starts and closes the services behind them. */
 final class ClusterNode {
     private static final Duration ROLE_POLL = Duration.ofMillis(20);
     private static final Duration TLS_POLL = Duration.ofMinutes(1);
@@ -66,7 +66,7 @@ final class ClusterNode {
         LocalNode local = parts.keep(new LocalNode(cluster, tls, store));
         this.node = local;
         var routing = new Routing(config.limits().commitTimeout());
-        var roles = new Roles(config, node, routing, this::lead);
+        var roles = new LeadershipManager(config, node, routing, this::lead);
         NodeClient client =
                 parts.keep(new NodeClient(tls, cluster.electionTimeout().multipliedBy(4)));
         this.certificates = config.certificates().watch(config.credentials());
@@ -115,7 +115,7 @@ final class ClusterNode {
     }
 
     /** Closing services writes files, which an interrupt would break. */
-    private record RoleController(Roles roles) implements Controller {
+    private record RoleController(LeadershipManager roles) implements Controller {
         @Override
         public String name() {
             return "cluster-role";

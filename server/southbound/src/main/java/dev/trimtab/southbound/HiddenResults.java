@@ -28,7 +28,7 @@ record HiddenResults(CommitResult commit) {
         if (commit.hidden().isEmpty()) {
             return results;
         }
-        TargetId own = Collections.min(Maps.filterValues(commit.targets(), change -> !change.isOnlyOfServices())
+        TargetId own = Collections.min(Maps.filterValues(commit.targets(), change -> !change.isOnlyRendered())
                 .keySet());
         Predicate<TargetId> countsForOwn =
                 target -> target.equals(own) || !commit.targets().containsKey(target);

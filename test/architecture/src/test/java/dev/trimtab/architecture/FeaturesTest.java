@@ -92,7 +92,7 @@ class FeaturesTest {
     static final ArchRule ONLY_THE_WIRING_SEES_ALL_SERVICES = noClasses()
             .that()
             .haveNameNotMatching(
-                    ".*\\.(Platform|Features|FeatureList|Services|Server|Roles|ClusterNode|CoreRoutes|GnmiServices|(Rest|Gnmi)(Api|Server|Front))(\\$.*)?")
+                    ".*\\.(Platform|Features|FeatureList|Services|Server|LeadershipManager|ClusterNode|CoreRoutes|GnmiServices|(Rest|Gnmi)(Api|Server|Front))(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(Platform.class);

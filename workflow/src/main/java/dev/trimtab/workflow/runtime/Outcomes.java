@@ -86,7 +86,7 @@ final class Outcomes {
         TargetChange change =
                 History.find(answer.index(), parts.store()).targets().get(answer.target());
         boolean isHidden = change != null
-                && change.isOnlyOfServices()
+                && change.isOnlyRendered()
                 && parts.reads()
                         .find(reader, Action.READ, answer.target())
                         .filter(target -> target.visibility().seesAllOf(Path.ROOT))

@@ -7,7 +7,7 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
-import dev.trimtab.core.candidate.Guesses;
+import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.TargetId;
@@ -44,7 +44,7 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
         var before = new CredentialList(model, write.system());
         var after = new CredentialList(model, write.systemAfter());
         // If a write of the same files passed where others are refused, it would confirm a guess.
-        var written = Set.copyOf(Guesses.of(authorizer, write.command(), TargetId.SYSTEM, model));
+        var written = Set.copyOf(UnreadableWrites.of(authorizer, write.command(), TargetId.SYSTEM, model));
         List<Violation> violations = new ArrayList<>();
         for (String name : after.names()) {
             after.text(name)

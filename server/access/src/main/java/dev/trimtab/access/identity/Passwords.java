@@ -31,7 +31,7 @@ final class Passwords implements CredentialVerifier {
 
     private final Accounts accounts;
     private final PasswordThrottle throttle;
-    private final SignInTurns checks = new SignInTurns(CHECKS_MAX, CHECK_WAIT_MAX);
+    private final SignInLimit checks = new SignInLimit(CHECKS_MAX, CHECK_WAIT_MAX);
     private final byte[] digestKey = new byte[32];
     /** Caches the hash that a password was verified against, by the digest of name, password and address. The address is in it so that a guesser
      * elsewhere cannot try passwords against this cache, past the throttle. */

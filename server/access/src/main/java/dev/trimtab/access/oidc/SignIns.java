@@ -6,8 +6,8 @@ import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
 import com.nimbusds.oauth2.sdk.device.DeviceCode;
 import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.trimtab.access.identity.SignInLimit;
 import dev.trimtab.access.identity.SignInThrottle;
-import dev.trimtab.access.identity.SignInTurns;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.io.IOException;
@@ -32,10 +32,10 @@ public final class SignIns {
     private final SignInSeal seal;
     private final SignInThrottle devices;
     /** Each kind has turns of its own: who asks for one without end keeps nobody from the others. */
-    private final SignInTurns codes = new SignInTurns(QUESTIONS_MAX, QUESTION_WAIT_MAX);
+    private final SignInLimit codes = new SignInLimit(QUESTIONS_MAX, QUESTION_WAIT_MAX);
 
-    private final SignInTurns deviceBeginnings = new SignInTurns(QUESTIONS_MAX, QUESTION_WAIT_MAX);
-    private final SignInTurns deviceEnds = new SignInTurns(QUESTIONS_MAX, QUESTION_WAIT_MAX);
+    private final SignInLimit deviceBeginnings = new SignInLimit(QUESTIONS_MAX, QUESTION_WAIT_MAX);
+    private final SignInLimit deviceEnds = new SignInLimit(QUESTIONS_MAX, QUESTION_WAIT_MAX);
 
     /**
      * A sign-in that has begun.
@@ -186,7 +186,7 @@ public final class SignIns {
     }
 
     /** For what somebody who is not signed in can have asked as often as they like. */
-    private static <T> T askInTurn(SignInTurns turns, Question<T> question) {
+    private static <T> T askInTurn(SignInLimit turns, Question<T> question) {
         return turns.next(() -> ask(question));
     }
 

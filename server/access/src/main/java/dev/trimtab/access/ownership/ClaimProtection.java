@@ -9,13 +9,13 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.ClaimIndex;
-import dev.trimtab.core.candidate.Guesses;
 import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Renderer;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.model.Path;
@@ -50,7 +50,7 @@ record ClaimProtection(ClaimIndex claims, Authorizer authorizer) {
         Optional<Rendered> rendered = part.flatMap(Candidate.Part::rendered);
         List<Claim> overwritten = rendered.map(Rendered::overwritten).orElse(List.of());
         List<Path> guesses = write.model(target)
-                .map(model -> Guesses.of(authorizer, write.command(), target, model))
+                .map(model -> UnreadableWrites.of(authorizer, write.command(), target, model))
                 .orElse(List.of());
         if (overwritten.isEmpty() && guesses.isEmpty()) {
             return Stream.empty();

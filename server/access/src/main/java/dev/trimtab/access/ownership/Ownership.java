@@ -7,8 +7,8 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.candidate.ClaimIndex;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -91,7 +91,7 @@ public final class Ownership {
             return owners;
         }
         NodeKey key = NodeKey.of(node);
-        if (claimed.isOfServicesAlone(key) && target.resolve(node).schema().kind() == SchemaNode.Kind.LEAF) {
+        if (claimed.isRenderedOnly(key) && target.resolve(node).schema().kind() == SchemaNode.Kind.LEAF) {
             owners.removeIf(Owner::isAuthority);
         }
         owners.add(claimed.winner(key) == null ? owners.size() : 0, Owner.SERVICE);

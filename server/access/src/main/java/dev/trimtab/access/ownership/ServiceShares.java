@@ -1,10 +1,10 @@
 package dev.trimtab.access.ownership;
 
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.ServiceInstance;
-import dev.trimtab.core.claim.WithoutServices;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderInput;
+import dev.trimtab.core.port.render.WithoutRendered;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 final class ServiceShares {
     private final VisibleTarget target;
     private final Claims claims;
-    private final Predicate<ServiceInstance> mayRead;
-    private final Map<ServiceInstance, Boolean> readable = new HashMap<>();
+    private final Predicate<RenderInput> mayRead;
+    private final Map<RenderInput, Boolean> readable = new HashMap<>();
 
-    ServiceShares(VisibleTarget target, Claims claims, Predicate<ServiceInstance> mayRead) {
+    ServiceShares(VisibleTarget target, Claims claims, Predicate<RenderInput> mayRead) {
         this.target = target;
         this.claims = claims;
         this.mayRead = mayRead;
@@ -56,18 +56,18 @@ final class ServiceShares {
         return target.view()
                 .snapshot()
                 .read(at.id())
-                .flatMap(node -> new WithoutServices(claims).of(at, node))
+                .flatMap(node -> new WithoutRendered(claims).of(at, node))
                 .isPresent();
     }
 
     private Share share(Claim claim, String member, boolean isOverruled) {
         Claim.Claimant by = claim.by();
-        ServiceInstance instance = by.instance();
+        RenderInput instance = by.instance();
         String prefix = member.isEmpty() ? "" : member + ": ";
         if (!readable.computeIfAbsent(instance, mayRead::test)) {
             return new Share(Owner.SERVICE, prefix + "a service instance that you may not see").with("member", member);
         }
-        boolean isAdopted = by.adopts() && !isOverruled && claims.preset().contains(claim.node());
+        boolean isAdopted = by.adopts() && !isOverruled && claims.userOwned().contains(claim.node());
         String why =
                 prefix + instance + ", rule " + by.rule() + (by.priority() == 0 ? "" : ", priority " + by.priority())
                         + (isOverruled ? ", overruled" : "") + (isAdopted ? ", adopted" : "");

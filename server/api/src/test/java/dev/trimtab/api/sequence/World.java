@@ -7,8 +7,6 @@ import com.google.common.collect.Maps;
 import dev.trimtab.access.identity.Account;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
@@ -17,6 +15,8 @@ import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.TransactionCodec;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -248,7 +248,7 @@ public final class World implements AutoCloseable {
         Claims claims = claims(snapshot);
         return Maps.filterKeys(
                 Values.of(snapshot),
-                node -> !claims.isOfServicesAlone(node) || claims.overridden().contains(node));
+                node -> !claims.isRenderedOnly(node) || claims.overridden().contains(node));
     }
 
     public LoadedModel model(TargetChange change) {

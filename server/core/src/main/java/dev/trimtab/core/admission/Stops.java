@@ -3,7 +3,7 @@ package dev.trimtab.core.admission;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.Guesses;
+import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.tree.Edit;
@@ -23,7 +23,7 @@ record Stops(Authorizer authorizer, List<StopValue> values) {
                 && command.confirmation() == null
                 && system.edits().stream().allMatch(this::stops)
                 && command.operations().stream().map(Operation::target).allMatch(TargetId.SYSTEM::equals)
-                && Guesses.of(
+                && UnreadableWrites.of(
                                 authorizer,
                                 command,
                                 TargetId.SYSTEM,

@@ -31,23 +31,23 @@ final class Allocations {
      * @param changes makes the steps in a draft
      */
     static List<Step> resolve(
-            WorkingTree.BaseSnapshot ground, List<Step> steps, Consumer<TreeDraft> changes, Mistakes mistakes)
+            WorkingTree.BaseSnapshot baseSnapshot, List<Step> steps, Consumer<TreeDraft> changes, Mistakes mistakes)
             throws DataValidationFailedException {
         if (steps.stream().noneMatch(Step.Allocate.class::isInstance)) {
             return List.of();
         }
-        var draft = new TreeDraft(ground.modify());
+        var draft = new TreeDraft(baseSnapshot.modify());
         changes.accept(draft);
         DataTreeModification modification = draft.finish();
-        DataTreeCandidateTip tip = ground.prepare(modification);
+        DataTreeCandidateTip tip = baseSnapshot.prepare(modification);
         NormalizedNode root = TreeEdits.after(modification)
                 .readNode(YangInstanceIdentifier.of())
                 .orElseThrow();
-        ServedModel served = ground.tree().served();
+        ServedModel served = baseSnapshot.tree().served();
         var allocator = new Allocator(
                 served,
                 root,
-                served.validator().follow(ground.indexes(), tip),
+                served.validator().follow(baseSnapshot.indexes(), tip),
                 tip.getRootNode().dataBefore());
         Payload written = Payload.of(steps);
         List<Step> writes = new ArrayList<>();

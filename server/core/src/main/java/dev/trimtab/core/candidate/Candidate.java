@@ -1,12 +1,12 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.claim.LazyClaims;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.Base;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.port.render.LazyClaims;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -45,27 +45,28 @@ public record Candidate(
     /**
      * One target's share.
      *
-     * @param ground what it builds on
+     * @param baseSnapshot what it builds on
      * @param indexes what validation knows about the tree that it leads to
      * @param edits what it changes; empty when nothing
      * @param migrated whether the tree has another model than the target's present one
-     * @param octets what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
+     * @param heapBytes what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
      * @param growth the bytes that it adds to the configuration; negative if it takes more away
      * @param rendered empty unless it changes or overwrites the claims of services
      */
     public record Part(
-            WorkingTree.BaseSnapshot ground,
+            WorkingTree.BaseSnapshot baseSnapshot,
             DataTreeModification modification,
             DataTreeCandidateTip tip,
             ConstraintIndexes indexes,
             List<Edit> edits,
             Optional<Migrated> migrated,
-            long octets,
+            long heapBytes,
             long growth,
             Optional<Rendered> rendered) {
 
         Part with(Rendered output) {
-            return new Part(ground, modification, tip, indexes, edits, migrated, octets, growth, Optional.of(output));
+            return new Part(
+                    baseSnapshot, modification, tip, indexes, edits, migrated, heapBytes, growth, Optional.of(output));
         }
 
         /** Its edits without the output of services. */
@@ -76,26 +77,26 @@ public record Candidate(
         /** The claims on the configuration that it leads to. */
         LazyClaims claims() {
             return rendered.map(output -> LazyClaims.of(output.claims(), output.changed()))
-                    .orElse(ground.claims());
+                    .orElse(baseSnapshot.claims());
         }
 
         /** The size of the configuration that it leads to. */
         public long bytes() {
-            return ground.bytes() + growth;
+            return baseSnapshot.bytes() + growth;
         }
 
         public WorkingTree tree() {
-            return ground.tree();
+            return baseSnapshot.tree();
         }
 
         Base base() {
-            return ground.base();
+            return baseSnapshot.base();
         }
 
         public TargetChange change() {
             return new TargetChange(
                     tree().served().model().id(),
-                    ground.nextRevision(),
+                    baseSnapshot.nextRevision(),
                     edits,
                     migrated,
                     rendered.map(Rendered::requested),
@@ -104,12 +105,12 @@ public record Candidate(
 
         /** The configuration that it builds on, without the transaction and time of that. */
         public TargetSnapshot before() {
-            return snapshot(base().revision(), ground.snapshot()).with(ground.claims());
+            return snapshot(base().revision(), baseSnapshot.snapshot()).with(baseSnapshot.claims());
         }
 
         /** The configuration that it leads to, likewise. */
         public TargetSnapshot after() {
-            return snapshot(ground.nextRevision(), TreeEdits.after(modification))
+            return snapshot(baseSnapshot.nextRevision(), TreeEdits.after(modification))
                     .with(claims());
         }
 
@@ -133,10 +134,10 @@ public record Candidate(
     }
 
     /** The estimated heap of its trees, without the nodes that they share with their bases. */
-    public long octets() {
+    public long heapBytes() {
         long sum = 0;
         for (Part part : parts.values()) {
-            sum += part.octets();
+            sum += part.heapBytes();
         }
         return sum;
     }

@@ -42,7 +42,7 @@ public final class CandidateBuilder {
     private final Plugins plugins;
 
     private final PendingCommand pending;
-    private final WorkingTree.BaseSnapshot systemGround;
+    private final WorkingTree.BaseSnapshot systemBase;
     private final List<Violation> violations = new ArrayList<>();
     private final Mistakes mistakes;
     private final Map<TargetId, TargetDraft> drafts = new LinkedHashMap<>();
@@ -67,7 +67,7 @@ public final class CandidateBuilder {
         this.pending = pending;
         this.mistakes = mistakes;
         this.memory = pending.command().mustPass(Check.MEMORY) ? pending.memory() : WorkingMemory.UNBOUNDED;
-        this.systemGround = trees.require(TargetId.SYSTEM).ground();
+        this.systemBase = trees.require(TargetId.SYSTEM).baseSnapshot();
         this.models = catalogs.changes(pending.answers(), violations);
         this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
         this.partBuilder = new PartBuilder(pending.command(), targets, catalogs.authorizer(), memory);
@@ -118,7 +118,7 @@ public final class CandidateBuilder {
         mistakes.failIfAny();
         checkLinks();
         links.reads().forEach(reads::putIfAbsent);
-        reads.put(TargetId.SYSTEM, systemGround.base());
+        reads.put(TargetId.SYSTEM, systemBase.base());
         return new Candidate(
                 trees.nextAppend(),
                 pending,
@@ -175,7 +175,7 @@ public final class CandidateBuilder {
     }
 
     private void checkRevision(TargetId target, Revision expected) {
-        Revision actual = tree(target).ground().base().revision();
+        Revision actual = tree(target).baseSnapshot().base().revision();
         if (!actual.equals(expected)) {
             throw new Failure.Conflict(target, expected, actual).asException();
         }
@@ -185,13 +185,13 @@ public final class CandidateBuilder {
         plugins.find(tree.served().model().id()).ifPresent(Plugin::requireAvailable);
         List<Step> own = steps(tree, operations);
         mistakes.failIfAny(tree.target());
-        var draft = new TargetDraft(tree.ground(), targets.migrating(tree.target()), own, mistakes);
+        var draft = new TargetDraft(tree.baseSnapshot(), targets.migrating(tree.target()), own, mistakes);
         drafts.put(tree.target(), draft);
         return draft;
     }
 
     private void finish(TargetDraft draft) {
-        WorkingTree tree = draft.ground().tree();
+        WorkingTree tree = draft.baseSnapshot().tree();
         Optional<Plugin> plugin = plugins.find(tree.served().model().id());
         plugin.ifPresent(Plugin::requireAvailable);
         Candidate.Part part = memory.charging(() -> validate(draft));
@@ -206,7 +206,7 @@ public final class CandidateBuilder {
         }
         drafts.forEach((target, draft) -> attempt(target, () -> memory.charging(draft::validated)));
         mistakes.failIfAny();
-        var workspace = new Workspace(pending.command(), systemGround, trees, targets, models, drafts, mistakes);
+        var workspace = new Workspace(pending.command(), systemBase, trees, targets, models, drafts, mistakes);
         try {
             return memory.charging(() -> renderer.render(workspace));
         } catch (RecordChangedException | MistakesException e) {
@@ -229,7 +229,7 @@ public final class CandidateBuilder {
 
     private boolean isRendered(Renderer renderer) {
         for (TargetId target : drafts.keySet()) {
-            if (renderer.concerns(systemGround.root(), target)) {
+            if (renderer.concerns(systemBase.root(), target)) {
                 return true;
             }
         }
@@ -255,13 +255,15 @@ public final class CandidateBuilder {
         if (decoded != null && decoded.model() == model) {
             return decoded.steps();
         }
-        NormalizedNode root =
-                tree.ground().modify().readNode(YangInstanceIdentifier.of()).orElse(null);
+        NormalizedNode root = tree.baseSnapshot()
+                .modify()
+                .readNode(YangInstanceIdentifier.of())
+                .orElse(null);
         return Step.decode(model, root, operations, mistakes);
     }
 
     private Candidate.Part validate(TargetDraft draft) {
-        TargetId target = draft.ground().tree().target();
+        TargetId target = draft.baseSnapshot().tree().target();
         ValidatedChange change = draft.validated();
         written.put(target, change.verdict().links());
         violations.addAll(change.violations());

@@ -146,7 +146,7 @@ final class CatalogChanges {
     }
 
     private static boolean isEmpty(WorkingTree tree) {
-        return tree.ground()
+        return tree.baseSnapshot()
                 .modify()
                 .readNode(YangInstanceIdentifier.of())
                 .map(root -> ((ContainerNode) root).isEmpty())
@@ -156,8 +156,10 @@ final class CatalogChanges {
     /** Gives a configured target another model: a command that replaces the whole configuration brings its own. */
     private void migrate(TargetSettings settings, WorkingTree existing, ServedModel to, List<Operation> operations) {
         ModelId from = existing.served().model().id();
-        NormalizedNode root =
-                existing.ground().modify().readNode(YangInstanceIdentifier.of()).orElseThrow();
+        NormalizedNode root = existing.baseSnapshot()
+                .modify()
+                .readNode(YangInstanceIdentifier.of())
+                .orElseThrow();
         if (operations.stream()
                 .anyMatch(one -> one instanceof Operation.Replace && one.path().isRoot())) {
             begin(existing, to, root, emptyRoot(to), List.of());

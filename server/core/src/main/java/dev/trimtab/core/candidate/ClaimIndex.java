@@ -1,7 +1,7 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.LazyClaims;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.LazyClaims;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.TargetId;
 import java.util.Map;

@@ -55,8 +55,8 @@ final class LinkCheck {
 
     /** A target's configuration. Its indexes are asked for late, because after a start they take time to build. */
     private record Tree(ServedModel served, NormalizedNode root, Supplier<ConstraintIndexes> indexes) {
-        static Tree of(WorkingTree.BaseSnapshot ground) {
-            return new Tree(ground.tree().served(), rootOf(ground.modify()), ground::indexes);
+        static Tree of(WorkingTree.BaseSnapshot baseSnapshot) {
+            return new Tree(baseSnapshot.tree().served(), rootOf(baseSnapshot.modify()), baseSnapshot::indexes);
         }
 
         static NormalizedNode rootOf(DataTreeSnapshot snapshot) {
@@ -129,7 +129,7 @@ final class LinkCheck {
     /** Whether the target referred to the same entry before, as when a site is replaced by somebody who cannot see that entry. */
     private boolean existed(TargetId from, TargetId to, Link link) {
         return trees.find(from).stream()
-                .flatMap(tree -> Tree.of(tree.ground()).linksTo(to, link.entry()))
+                .flatMap(tree -> Tree.of(tree.baseSnapshot()).linksTo(to, link.entry()))
                 .anyMatch(earlier -> earlier.entry().equals(link.entry()));
     }
 
@@ -235,9 +235,9 @@ final class LinkCheck {
                         part.tree().served(), Tree.rootOf(TreeEdits.after(part.modification())), part::indexes));
             }
             trees.requireLoaded(target);
-            return trees.find(target).map(WorkingTree::ground).map(ground -> {
-                reads.put(target, ground.base());
-                return Tree.of(ground);
+            return trees.find(target).map(WorkingTree::baseSnapshot).map(baseSnapshot -> {
+                reads.put(target, baseSnapshot.base());
+                return Tree.of(baseSnapshot);
             });
         });
     }

@@ -40,7 +40,7 @@ final class PartBuilder {
     Candidate.Part of(TargetDraft draft) {
         ValidatedChange change = draft.validated();
         return part(
-                draft.ground(),
+                draft.baseSnapshot(),
                 change.modification(),
                 change.tip(),
                 change.verdict().indexes(),
@@ -49,14 +49,14 @@ final class PartBuilder {
 
     /** The part of a removed target. An empty tree is not validated. */
     Candidate.Part emptied(WorkingTree tree) {
-        WorkingTree.BaseSnapshot ground = tree.ground();
-        var draft = new TreeDraft(ground.modify());
+        WorkingTree.BaseSnapshot baseSnapshot = tree.baseSnapshot();
+        var draft = new TreeDraft(baseSnapshot.modify());
         TreeEdits.delete(draft, Instance.root(tree.served().model()));
         DataTreeModification modification = draft.finish();
         try {
-            DataTreeCandidateTip tip = ground.prepare(modification);
+            DataTreeCandidateTip tip = baseSnapshot.prepare(modification);
             return part(
-                    ground,
+                    baseSnapshot,
                     modification,
                     tip,
                     ConstraintIndexes.UNKNOWN,
@@ -67,22 +67,22 @@ final class PartBuilder {
     }
 
     private Candidate.Part part(
-            WorkingTree.BaseSnapshot ground,
+            WorkingTree.BaseSnapshot baseSnapshot,
             DataTreeModification modification,
             DataTreeCandidateTip tip,
             ConstraintIndexes indexes,
             Supplier<List<Edit>> edits) {
-        WorkingTree tree = ground.tree();
+        WorkingTree tree = baseSnapshot.tree();
         long growth = TreeSize.growth(tip);
         reserveForRemoved(Math.max(0, -growth));
         return new Candidate.Part(
-                ground,
+                baseSnapshot,
                 modification,
                 tip,
                 indexes,
                 edits.get(),
                 targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
-                command.dryRun() ? 0 : TreeFootprint.octets(tip),
+                command.dryRun() ? 0 : TreeFootprint.heapBytes(tip),
                 growth,
                 Optional.empty());
     }
@@ -108,7 +108,7 @@ final class PartBuilder {
         NormalizedNode after =
                 Objects.requireNonNullElse(tip.getRootNode().dataAfter(), CatalogChanges.emptyRoot(tree.served()));
         return begun.root().isEmpty()
-                        || !Guesses.of(authorizer, command, tree.target(), model)
+                        || !UnreadableWrites.of(authorizer, command, tree.target(), model)
                                 .isEmpty()
                 ? begun.migrated().with(List.of(), true)
                 : begun.migrated().with(TreeEdits.edits(model, begun.root(), after), false);

@@ -49,7 +49,7 @@ public final class Previews {
         Map<TargetId, Base> bases = new HashMap<>(candidate.reads());
         Map<TargetId, Optional<TargetSnapshot>> after = new HashMap<>();
         builder.fresh().forEach(tree -> {
-            bases.put(tree.target(), tree.ground().base());
+            bases.put(tree.target(), tree.baseSnapshot().base());
             after.put(tree.target(), Optional.of(tree.snapshot(0, Instant.EPOCH)));
         });
         candidate.parts().forEach((target, part) -> {

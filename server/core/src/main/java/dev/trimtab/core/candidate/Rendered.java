@@ -1,9 +1,9 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.claim.Claims;
+import dev.trimtab.core.port.render.Claims;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.TargetId;
@@ -39,8 +39,8 @@ public interface Renderer {
             return new Configuration(served, root == null ? CatalogChanges.emptyRoot(served) : root);
         }
 
-        static Configuration of(WorkingTree.BaseSnapshot ground) {
-            return of(ground.tree().served(), ground.root());
+        static Configuration of(WorkingTree.BaseSnapshot baseSnapshot) {
+            return of(baseSnapshot.tree().served(), baseSnapshot.root());
         }
     }
 }

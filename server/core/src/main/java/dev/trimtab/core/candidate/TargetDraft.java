@@ -23,7 +23,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 
 /** One target's change while its candidate is built: a migration, the command's steps, then the output of services. Not thread-safe. */
 public final class TargetDraft {
-    private final WorkingTree.BaseSnapshot ground;
+    private final WorkingTree.BaseSnapshot baseSnapshot;
     private final LoadedModel model;
     private final Optional<CatalogChanges.Migrating> migration;
     private final Mistakes mistakes;
@@ -34,19 +34,19 @@ public final class TargetDraft {
     private @Nullable List<Edit> edits;
 
     TargetDraft(
-            WorkingTree.BaseSnapshot ground,
+            WorkingTree.BaseSnapshot baseSnapshot,
             Optional<CatalogChanges.Migrating> migration,
             List<Step> steps,
             Mistakes mistakes) {
-        this.ground = ground;
-        this.model = ground.tree().served().model();
+        this.baseSnapshot = baseSnapshot;
+        this.model = baseSnapshot.tree().served().model();
         this.migration = migration;
         this.steps = steps;
         this.mistakes = mistakes;
     }
 
-    WorkingTree.BaseSnapshot ground() {
-        return ground;
+    WorkingTree.BaseSnapshot baseSnapshot() {
+        return baseSnapshot;
     }
 
     public LoadedModel model() {
@@ -59,7 +59,7 @@ public final class TargetDraft {
 
     /** Adds allocations, as if the command had them. */
     public void allocate(List<Operation> allocations) {
-        steps = Stream.concat(steps.stream(), Step.decode(model, ground.root(), allocations, mistakes).stream())
+        steps = Stream.concat(steps.stream(), Step.decode(model, baseSnapshot.root(), allocations, mistakes).stream())
                 .toList();
         withAllocations = null;
         validated = null;
@@ -78,7 +78,7 @@ public final class TargetDraft {
         NormalizedNode root = TreeEdits.after(validated().modification())
                 .readNode(YangInstanceIdentifier.of())
                 .orElse(null);
-        return Renderer.Configuration.of(ground.tree().served(), root);
+        return Renderer.Configuration.of(baseSnapshot.tree().served(), root);
     }
 
     public List<Edit> edits() {
@@ -119,11 +119,11 @@ public final class TargetDraft {
             Payload payload = Payload.of(all);
             migration.ifPresent(begun -> payload.add(YangInstanceIdentifier.of(), begun.root()));
             Consumer<TreeDraft> own = draft -> change(all, draft);
-            return ValidatedChange.of(ground, own.andThen(output), payload);
+            return ValidatedChange.of(baseSnapshot, own.andThen(output), payload);
         } catch (DataValidationFailedException | IllegalArgumentException e) {
             // The tree's own checks are the last line of defence; ours have passed or could not run.
             throw new Failure.Invalid(
-                            ground.tree().target(),
+                            baseSnapshot.tree().target(),
                             List.of(new Violation(Path.ROOT, "structure", null, String.valueOf(e.getMessage()), null)))
                     .asException();
         }
@@ -132,7 +132,7 @@ public final class TargetDraft {
     private List<Step> withAllocations() throws DataValidationFailedException {
         if (withAllocations == null) {
             List<Step> all = new ArrayList<>(steps);
-            all.addAll(Allocations.resolve(ground, steps, draft -> change(steps, draft), mistakes));
+            all.addAll(Allocations.resolve(baseSnapshot, steps, draft -> change(steps, draft), mistakes));
             withAllocations = all;
         }
         return withAllocations;
@@ -141,7 +141,7 @@ public final class TargetDraft {
     private void change(List<Step> all, TreeDraft draft) {
         migration.ifPresent(begun -> TreeEdits.put(draft, model, Instance.root(model), begun.root()));
         all.forEach(step -> mistakes.attempt(step.operation(), () -> execute(step, model, draft)));
-        mistakes.failIfAny(ground.tree().target());
+        mistakes.failIfAny(baseSnapshot.tree().target());
     }
 
     static void execute(Step step, LoadedModel model, TreeDraft draft) {

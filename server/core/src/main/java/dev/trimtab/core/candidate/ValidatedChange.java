@@ -32,17 +32,17 @@ record ValidatedChange(
      * @param changes makes it in a draft; called once a round
      * @param payload what the command writes itself, which is never removed and a violation where it may not exist
      */
-    static ValidatedChange of(WorkingTree.BaseSnapshot ground, Consumer<TreeDraft> changes, Payload payload)
+    static ValidatedChange of(WorkingTree.BaseSnapshot baseSnapshot, Consumer<TreeDraft> changes, Payload payload)
             throws DataValidationFailedException {
-        ServedModel served = ground.tree().served();
+        ServedModel served = baseSnapshot.tree().served();
         List<Instance> gone = new ArrayList<>();
         for (int round = 1; ; round++) {
-            var draft = new TreeDraft(ground.modify());
+            var draft = new TreeDraft(baseSnapshot.modify());
             changes.accept(draft);
             gone.forEach(at -> TreeEdits.delete(draft, at));
             DataTreeModification modification = draft.finish();
-            DataTreeCandidateTip tip = ground.prepare(modification);
-            Verdict verdict = served.validator().validate(ground.indexes(), tip);
+            DataTreeCandidateTip tip = baseSnapshot.prepare(modification);
+            Verdict verdict = served.validator().validate(baseSnapshot.indexes(), tip);
             AnnotationSweep sweep = AnnotationSweep.of(served.model(), tip.getRootNode());
             int before = gone.size();
             gone.addAll(sweep.orphans());

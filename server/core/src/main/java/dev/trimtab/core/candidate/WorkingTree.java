@@ -1,9 +1,9 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.claim.LazyClaims;
 import dev.trimtab.core.log.Base;
 import dev.trimtab.core.log.Jumps;
 import dev.trimtab.core.log.Numbering;
+import dev.trimtab.core.port.render.LazyClaims;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.engine.validation.ConstraintIndexes;
@@ -25,7 +25,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 /**
  * One target's tree in the hands of the committer: the committed state, and candidates stacked on it that wait for their commit.
  *
- * <p>One thread may commit while another one stacks; any thread may ask for the {@link #ground} and build on it.
+ * <p>One thread may commit while another one stacks; any thread may ask for the {@link #baseSnapshot} and build on it.
  *
  * <p>The library's tree keeps a version for each node that ever changed, which takes more memory than the node. So the configuration moves
  * to a new one now and then. A candidate is committed to the one that it was built on.
@@ -45,7 +45,7 @@ public final class WorkingTree {
         this.target = target;
         this.revisions = jumps.revisions(target);
         this.served = served;
-        this.committed = ground(served.model().newTree(), base, ConstraintIndexes.UNKNOWN, 0, LazyClaims.NONE);
+        this.committed = baseSnapshot(served.model().newTree(), base, ConstraintIndexes.UNKNOWN, 0, LazyClaims.NONE);
         this.top = committed;
     }
 
@@ -152,7 +152,7 @@ public final class WorkingTree {
         return served;
     }
 
-    public BaseSnapshot ground() {
+    public BaseSnapshot baseSnapshot() {
         return top;
     }
 
@@ -166,11 +166,11 @@ public final class WorkingTree {
         Base next = next(top.base, append);
         // A part may change only claims, and the library's candidate for no change has no data.
         NormalizedNode changed = part.tip().getRootNode().dataAfter();
-        NormalizedNode root = changed == null ? part.ground().root : changed;
+        NormalizedNode root = changed == null ? part.baseSnapshot().root : changed;
         top = root != null && beginsNewTree(next)
-                ? ground(served.model().newTree(root), next, part.indexes(), part.bytes(), part.claims())
+                ? baseSnapshot(served.model().newTree(root), next, part.indexes(), part.bytes(), part.claims())
                 : new BaseSnapshot(
-                        part.ground().data,
+                        part.baseSnapshot().data,
                         next,
                         part.tip(),
                         part.modification(),
@@ -185,7 +185,8 @@ public final class WorkingTree {
     }
 
     /** The tree as it is now. Its own tip would move on with the next commit; that of an idle change stays. */
-    private BaseSnapshot ground(DataTree tree, Base base, ConstraintIndexes indexes, long bytes, LazyClaims claims) {
+    private BaseSnapshot baseSnapshot(
+            DataTree tree, Base base, ConstraintIndexes indexes, long bytes, LazyClaims claims) {
         DataTreeSnapshot snapshot = tree.takeSnapshot();
         DataTreeModification idle = snapshot.newModification();
         idle.ready();
@@ -209,7 +210,7 @@ public final class WorkingTree {
 
     /** Commits a part that was built on the committed state; what is stacked above it stays. */
     public TargetSnapshot commit(UUID append, Candidate.Part part, long transaction, Instant time) {
-        advance(append, part.ground(), part.tip(), part.indexes(), part.bytes(), part.claims());
+        advance(append, part.baseSnapshot(), part.tip(), part.indexes(), part.bytes(), part.claims());
         return snapshot(transaction, time);
     }
 
@@ -244,7 +245,7 @@ public final class WorkingTree {
         builtOn.data.commit(candidate);
         NormalizedNode changed = candidate.getRootNode().dataAfter();
         NormalizedNode root = changed == null ? builtOn.root : changed;
-        committed = ground(
+        committed = baseSnapshot(
                 root != null && beginsNewTree(next) ? served.model().newTree(root) : builtOn.data,
                 next,
                 after,

@@ -101,7 +101,7 @@ public final class WorkingTrees {
 
     /** An empty tree that is not among these yet, and comes after what is stacked. */
     WorkingTree fresh(TargetId target, ServedModel served) {
-        return new WorkingTree(target, served, base(target, WorkingTree::ground), jumps);
+        return new WorkingTree(target, served, base(target, WorkingTree::baseSnapshot), jumps);
     }
 
     /** The same for who follows the log: it comes after what is committed. */

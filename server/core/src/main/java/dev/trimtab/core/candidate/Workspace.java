@@ -1,10 +1,10 @@
 package dev.trimtab.core.candidate;
 
 import com.google.common.collect.Maps;
-import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Base;
+import dev.trimtab.core.port.render.Claims;
 import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class Workspace {
         grounds.put(TargetId.SYSTEM, system);
         drafts.forEach((target, draft) -> {
             if (catalog.fresh(target).isEmpty()) {
-                grounds.put(target, draft.ground());
+                grounds.put(target, draft.baseSnapshot());
             }
         });
     }
@@ -55,25 +55,26 @@ public final class Workspace {
 
     /** A target before the command; empty if it did not exist. */
     public Optional<Renderer.Configuration> before(TargetId target) {
-        return ground(target).map(Renderer.Configuration::of);
+        return baseSnapshot(target).map(Renderer.Configuration::of);
     }
 
     public Claims claimsBefore(TargetId target) {
-        return ground(target)
-                .map(ground -> trees.claims().of(target, ground.claims()))
+        return baseSnapshot(target)
+                .map(baseSnapshot -> trees.claims().of(target, baseSnapshot.claims()))
                 .orElse(Claims.NONE);
     }
 
-    private Optional<WorkingTree.BaseSnapshot> ground(TargetId target) {
+    private Optional<WorkingTree.BaseSnapshot> baseSnapshot(TargetId target) {
         trees.requireLoaded(target);
-        return trees.find(target).map(tree -> grounds.computeIfAbsent(target, _ -> tree.ground()));
+        return trees.find(target).map(tree -> grounds.computeIfAbsent(target, _ -> tree.baseSnapshot()));
     }
 
     /** All targets as the drafts leave them now. Later changes of the drafts do not show in it. */
     public Function<TargetId, Optional<Renderer.Configuration>> after() {
         Map<TargetId, Optional<Renderer.Configuration>> changed = new HashMap<>();
         catalog.fresh()
-                .forEach(tree -> changed.put(tree.target(), Optional.of(Renderer.Configuration.of(tree.ground()))));
+                .forEach(tree ->
+                        changed.put(tree.target(), Optional.of(Renderer.Configuration.of(tree.baseSnapshot()))));
         drafts.forEach((target, draft) -> changed.put(target, Optional.of(draft.after())));
         catalog.removed().forEach(tree -> changed.put(tree.target(), Optional.empty()));
         return target -> changed.computeIfAbsent(target, this::before);
@@ -102,11 +103,11 @@ public final class Workspace {
     /** Makes the target a part of the candidate, if it is none yet. */
     public TargetDraft draft(TargetId target) {
         return drafts.computeIfAbsent(target, _ -> {
-            WorkingTree.BaseSnapshot ground = catalog.fresh(target)
-                    .map(WorkingTree::ground)
-                    .or(() -> ground(target))
+            WorkingTree.BaseSnapshot baseSnapshot = catalog.fresh(target)
+                    .map(WorkingTree::baseSnapshot)
+                    .or(() -> baseSnapshot(target))
                     .orElseThrow(() -> Targets.notFound(target));
-            return new TargetDraft(ground, Optional.empty(), List.of(), mistakes);
+            return new TargetDraft(baseSnapshot, Optional.empty(), List.of(), mistakes);
         });
     }
 

@@ -55,7 +55,7 @@ public record TargetChange(
     }
 
     /** Whether the command itself asked for nothing here. */
-    public boolean isOnlyOfServices() {
+    public boolean isOnlyRendered() {
         return migrated.isEmpty() && requested.filter(List::isEmpty).isPresent();
     }
 

@@ -26,7 +26,7 @@ final class BatchBuilder {
     /**
      * The heap limit for the candidates of one log entry. It is a fraction of the change feed's limit, so that followers keep up.
      */
-    private static final long STACKED_OCTETS_MAX = 8 << 20;
+    private static final long STACKED_BYTES_MAX = 8 << 20;
 
     private final Function<PendingCommand, Optional<Finished>> builder;
     private final Deque<PendingCommand> commands = new ArrayDeque<>();
@@ -36,7 +36,7 @@ final class BatchBuilder {
     private @Nullable PendingCommand present;
     private long begun = System.nanoTime();
     private long time;
-    private long octets;
+    private long heapBytes;
     private long bytes;
     private int size;
     private boolean over = true;
@@ -114,7 +114,7 @@ final class BatchBuilder {
 
     /** A batch ends at its size limit, after a change of {@code system}, and before a repeated request. */
     private boolean isToBeCommittedBefore(PendingCommand next) {
-        return octets > STACKED_OCTETS_MAX
+        return heapBytes > STACKED_BYTES_MAX
                 || bytes > Built.SMALL_BYTES_MAX
                 || (!built.isEmpty() && built.getLast().candidate().isOfSystem())
                 || (!next.key().isNone()
@@ -145,7 +145,7 @@ final class BatchBuilder {
 
     private void stack(Built one) {
         one.candidate().stack();
-        octets += one.candidate().octets();
+        heapBytes += one.candidate().heapBytes();
         bytes += one.bytes();
         built.add(one);
     }

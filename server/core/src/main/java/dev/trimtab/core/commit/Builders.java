@@ -49,7 +49,8 @@ final class Builders {
                 return Optional.empty();
             }
             pending.stopwatch().begun();
-            NormalizedNode system = trees.require(TargetId.SYSTEM).ground().root();
+            NormalizedNode system =
+                    trees.require(TargetId.SYSTEM).baseSnapshot().root();
             Candidate candidate =
                     new CandidateBuilder(catalogs, trees, pending).build().withoutIdle();
             Instant now = clock.instant();

@@ -92,7 +92,7 @@ final class CheckpointLoader {
         var before = new Base(jumps.revisions(saved.target()).previous(revision), Base.UNKNOWN);
         var tree = new WorkingTree(saved.target(), served, before, jumps);
         try {
-            DataTreeCandidateTip tip = tree.ground().prepare(modification(saved, tree));
+            DataTreeCandidateTip tip = tree.baseSnapshot().prepare(modification(saved, tree));
             tree.replay(saved.base().madeBy(), tip, true, saved.transaction(), saved.time());
             return tree;
         } catch (DataValidationFailedException e) {
@@ -112,7 +112,7 @@ final class CheckpointLoader {
             throw new IllegalStateException("the saved configuration of target " + saved.target()
                     + " does not fit its model: " + decoded.violations());
         }
-        var draft = new TreeDraft(tree.ground().modify());
+        var draft = new TreeDraft(tree.baseSnapshot().modify());
         TreeEdits.put(draft, model, Instance.root(model), decoded.node());
         TreeEdits.annotate(draft, model, decoded.annotations());
         return draft.finish();

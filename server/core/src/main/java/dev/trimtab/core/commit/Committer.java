@@ -254,13 +254,13 @@ public final class Committer {
             Map<TargetId, WorkingTree.BaseSnapshot> bases = new HashMap<>();
             for (TargetId target : locks.wanted(pending)) {
                 if (locks.areFree(Set.of(target))) { // services may have led it to the target of another slow command
-                    trees.find(target).ifPresent(tree -> bases.put(target, tree.ground()));
+                    trees.find(target).ifPresent(tree -> bases.put(target, tree.baseSnapshot()));
                 }
             }
             locks.lock(bases.keySet());
             slow.add(new SlowBuild(
                     pending,
-                    trees.require(TargetId.SYSTEM).ground(),
+                    trees.require(TargetId.SYSTEM).baseSnapshot(),
                     bases,
                     thread,
                     batch.builder().late()));
@@ -337,7 +337,7 @@ public final class Committer {
         return locks.areFree(built.candidate().parts().keySet())
                 && built.candidate().parts().values().stream()
                         .allMatch(part -> part.rendered().isEmpty()
-                                || part.tree().committed().isSameAs(part.ground()));
+                                || part.tree().committed().isSameAs(part.baseSnapshot()));
     }
 
     private void propose(Built built, Set<TargetId> locked) {

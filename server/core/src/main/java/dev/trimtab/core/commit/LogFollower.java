@@ -242,7 +242,7 @@ final class LogFollower {
             }
             WorkingTree tree = tree(target, change);
             Replayed replayed = replay(tree, change, transaction, append);
-            publisher.show(tree, replayed.snapshot(), change.edits(), replayed.octets());
+            publisher.show(tree, replayed.snapshot(), change.edits(), replayed.heapBytes());
             if (target.equals(TargetId.SYSTEM)) {
                 models.follow(change.edits(), publisher.systemRoot());
             }
@@ -261,19 +261,19 @@ final class LogFollower {
         });
     }
 
-    /** @param octets what the tree does not share with the one before it */
-    private record Replayed(TargetSnapshot snapshot, long octets) {}
+    /** @param heapBytes what the tree does not share with the one before it */
+    private record Replayed(TargetSnapshot snapshot, long heapBytes) {}
 
     private static Replayed replay(WorkingTree tree, TargetChange change, Transaction transaction, UUID append) {
-        WorkingTree.BaseSnapshot ground = tree.committed();
-        DataTreeModification modification = ground.modify();
+        WorkingTree.BaseSnapshot baseSnapshot = tree.committed();
+        DataTreeModification modification = baseSnapshot.modify();
         TreeEdits.apply(modification, tree.served().model(), change.edits());
         modification.ready();
         try {
-            DataTreeCandidateTip tip = ground.prepare(modification);
+            DataTreeCandidateTip tip = baseSnapshot.prepare(modification);
             TargetSnapshot snapshot =
                     tree.replay(append, tip, change.requested().isPresent(), transaction.index(), transaction.time());
-            return new Replayed(snapshot, TreeFootprint.octets(tip));
+            return new Replayed(snapshot, TreeFootprint.heapBytes(tip));
         } catch (DataValidationFailedException | IllegalArgumentException e) {
             throw new IllegalStateException(
                     "transaction " + transaction.index() + " of the log does not apply to target " + tree.target(), e);
@@ -284,7 +284,7 @@ final class LogFollower {
         candidate.models().publish();
         candidate.parts().forEach((target, part) -> {
             TargetSnapshot snapshot = part.tree().commit(candidate.id(), part, transaction.index(), transaction.time());
-            publisher.show(part.tree(), snapshot, part.edits(), part.octets());
+            publisher.show(part.tree(), snapshot, part.edits(), part.heapBytes());
         });
         publisher.followCatalog(transaction);
         keys.remember(transaction);

@@ -43,14 +43,14 @@ final class Publisher {
     /**
      * Shows a target as a transaction left it, which may be in another model.
      *
-     * @param octets what its tree does not share with the one before it
+     * @param heapBytes what its tree does not share with the one before it
      */
-    void show(WorkingTree tree, TargetSnapshot snapshot, List<Edit> edits, long octets) {
+    void show(WorkingTree tree, TargetSnapshot snapshot, List<Edit> edits, long heapBytes) {
         trees.put(tree);
         if (isRemoved(snapshot)) {
             targets.letGo(snapshot.target());
         }
-        targets.publish(snapshot, edits, octets);
+        targets.publish(snapshot, edits, heapBytes);
     }
 
     /** Whether the configuration is empty because its target was removed, in the tree of {@code system} that was shown before. */

@@ -32,11 +32,11 @@ record SlowBuild(
 
     /** Whether its targets are as they were. One that got another model has another tree, perhaps at the same revision. */
     boolean isCurrent(WorkingTrees trees) {
-        boolean hasSameServices = trees.claims().renderer().stream()
+        boolean hasSameTemplates = trees.claims().renderer().stream()
                 .allMatch(by -> by.isSame(
                         system.root(),
                         trees.require(TargetId.SYSTEM).committed().root()));
-        return hasSameServices
+        return hasSameTemplates
                 && bases.values().stream()
                         .allMatch(base -> trees.find(base.tree().target())
                                         .filter(base.tree()::equals)

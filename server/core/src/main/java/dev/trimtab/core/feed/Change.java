@@ -29,7 +29,7 @@ public record Change(
         TargetView view) {
 
     /** An edit with its path, without its texts. */
-    private static final long EDIT_OCTETS = 256;
+    private static final long EDIT_BYTES = 256;
 
     /** A target's trees. */
     public enum Tree {
@@ -42,16 +42,16 @@ public record Change(
     }
 
     /** About what the edits take of the heap, without the trees. */
-    long editOctets() {
+    long editBytes() {
         long sum = 0;
         for (Edit edit : edits) {
-            sum += octets(edit);
+            sum += heapBytes(edit);
         }
         return sum;
     }
 
-    private static long octets(Edit edit) {
-        return EDIT_OCTETS
+    private static long heapBytes(Edit edit) {
+        return EDIT_BYTES
                 + switch (edit) {
                     case Edit.Put(var _, String json, String before) ->
                         json.length() + (before == null ? 0 : before.length());

@@ -32,12 +32,12 @@ public final class ChangeFeed {
     private final long octetsMax;
     private final Set<Runnable> watchers = ConcurrentHashMap.newKeySet();
     private final ArrayDeque<Held> held = new ArrayDeque<>();
-    private long octets;
+    private long heapBytes;
     private long last;
     private long retainedUntil;
     private boolean closed;
 
-    private record Held(Change change, long octets) {}
+    private record Held(Change change, long heapBytes) {}
 
     /** A feed that takes at most a 32nd of the heap, or a 16th up to 32 MiB. */
     public ChangeFeed(int capacity) {
@@ -65,13 +65,13 @@ public final class ChangeFeed {
         Change at(long sequence);
     }
 
-    /** @param treeOctets about what the tree after the change does not share with the one before it */
-    void publish(long treeOctets, Numbered numbered) {
+    /** @param treeBytes about what the tree after the change does not share with the one before it */
+    void publish(long treeBytes, Numbered numbered) {
         lock.lock();
         try {
             Change change = numbered.at(last + 1);
             last = change.sequence();
-            hold(new Held(change, treeOctets + change.editOctets()));
+            hold(new Held(change, treeBytes + change.editBytes()));
             long needed = last <= retainedUntil ? capacity : RECENT;
             for (Cursor cursor : cursors) {
                 cursor.offer(change);
@@ -79,8 +79,8 @@ public final class ChangeFeed {
                     needed = Math.max(needed, last - cursor.position);
                 }
             }
-            while (held.size() > Math.min(needed, capacity) || (octets > octetsMax && held.size() > 1)) {
-                octets -= held.removeFirst().octets();
+            while (held.size() > Math.min(needed, capacity) || (heapBytes > octetsMax && held.size() > 1)) {
+                heapBytes -= held.removeFirst().heapBytes();
             }
         } finally {
             lock.unlock();
@@ -90,7 +90,7 @@ public final class ChangeFeed {
 
     private void hold(Held change) {
         held.addLast(change);
-        octets += change.octets();
+        heapBytes += change.heapBytes();
     }
 
     /** Sequence number of the newest change; 0 before the first. */

@@ -182,10 +182,10 @@ public final class Targets {
      * Shows what a transaction made of a target. What was reported about it stays unless its model is another one now.
      *
      * @param edits what changed, as a {@link Change} has it; empty for a target that is new or whose model is
-     * @param octets what the tree does not share with the one before it, as {@link TreeFootprint} has it
+     * @param heapBytes what the tree does not share with the one before it, as {@link TreeFootprint} has it
      */
-    public void publish(TargetSnapshot snapshot, List<Edit> edits, long octets) {
-        published.addAndGet(octets);
+    public void publish(TargetSnapshot snapshot, List<Edit> edits, long heapBytes) {
+        published.addAndGet(heapBytes);
         followers.forEach(follower -> follower.accept(snapshot));
         synchronized (writers) {
             TargetView before = views.get(snapshot.target());
@@ -197,7 +197,7 @@ public final class Targets {
             bytes.addAndGet(snapshot.bytes() - bytes(before));
             if (before != null || !edits.isEmpty()) {
                 feed.publish(
-                        octets,
+                        heapBytes,
                         sequence -> new Change(
                                 sequence,
                                 snapshot.target(),
@@ -276,7 +276,7 @@ public final class Targets {
             var view = new TargetView(before.snapshot(), new OperationalSnapshot(tree.takeSnapshot()::readNode, time));
             views.put(target, view);
             feed.publish(
-                    TreeFootprint.octets(candidate),
+                    TreeFootprint.heapBytes(candidate),
                     sequence -> new Change(sequence, target, Change.Tree.OPERATIONAL, 0, time, changed, before, view));
         }
     }

@@ -1,6 +1,6 @@
 package dev.trimtab.core.target;
 
-import dev.trimtab.core.claim.LazyClaims;
+import dev.trimtab.core.port.render.LazyClaims;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;

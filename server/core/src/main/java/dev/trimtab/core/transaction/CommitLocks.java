@@ -124,7 +124,7 @@ final class CommitLocks implements AdmissionCheck {
         TargetId anchor =
                 wanted.stream().filter(write.parts()::containsKey).findFirst().orElseGet(wanted::first);
         Candidate.Part part = write.parts().get(anchor);
-        long revision = part == null ? 0 : part.ground().nextRevision().value();
+        long revision = part == null ? 0 : part.baseSnapshot().nextRevision().value();
         String author = write.command().principal().subject();
         Instant deadline = write.time().plus(confirmation.within());
         Set<TargetId> unchanged = Sets.difference(

@@ -314,8 +314,8 @@ public final class ConfirmedCommits {
             PolicyDecision decision = authorizer.decide(principal, Action.WRITE, target);
             TargetChange change = changes.get(target);
             if (change != null
-                    && change.isOnlyOfServices()
-                    && !changes.values().stream().allMatch(TargetChange::isOnlyOfServices)) {
+                    && change.isOnlyRendered()
+                    && !changes.values().stream().allMatch(TargetChange::isOnlyRendered)) {
                 return true;
             }
             if (isAuthor || change == null) {

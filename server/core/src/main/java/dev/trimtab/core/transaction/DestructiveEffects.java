@@ -169,7 +169,7 @@ final class DestructiveEffects {
     private TargetId known(Principal principal, TargetId target, Map<TargetId, TargetChange> changed) {
         return Stream.concat(
                         Stream.of(target),
-                        Maps.filterValues(changed, change -> !change.isOnlyOfServices()).keySet().stream()
+                        Maps.filterValues(changed, change -> !change.isOnlyRendered()).keySet().stream()
                                 .filter(other -> !other.equals(TargetId.SYSTEM))
                                 .sorted())
                 .filter(one -> Stream.of(Action.READ, Action.WRITE)

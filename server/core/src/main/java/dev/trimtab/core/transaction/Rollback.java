@@ -79,7 +79,7 @@ final class Rollback {
     }
 
     void requireOwnChanges() {
-        if (transaction.targets().values().stream().allMatch(TargetChange::isOnlyOfServices)) {
+        if (transaction.targets().values().stream().allMatch(TargetChange::isOnlyRendered)) {
             throw new Failure.FailedPrecondition("transaction " + transaction.index()
                             + " changed only what services own; change their instances instead")
                     .asException();
@@ -209,7 +209,7 @@ final class Rollback {
                 && present.model().id().equals(change.model())) {
             change.edits().forEach(edit -> findErased(edit, present)); // the output of services would be rendered again
         }
-        if (change.isOnlyOfServices()) {
+        if (change.isOnlyRendered()) {
             return;
         }
         if (present == null) {

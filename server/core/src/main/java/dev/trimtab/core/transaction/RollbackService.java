@@ -126,7 +126,7 @@ public final class RollbackService {
         rollback.protectRemovedTargets();
         rollback.guardAgainstErasure(store, erasure);
         Command command = rollback.command(request);
-        if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyOfServices()).keySet().stream()
+        if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered()).keySet().stream()
                         .anyMatch(isGone)
                 || !rights.mayDoAll(command, Action.ROLLBACK)
                 || !rights.mayDoAll(command, Action.WRITE)) {

@@ -157,7 +157,7 @@ class ChangeFeedTest {
         publish(feed, 0, "{}", count);
     }
 
-    private static void publish(ChangeFeed feed, long octets, String json, int count) {
+    private static void publish(ChangeFeed feed, long heapBytes, String json, int count) {
         var snapshot = new TargetSnapshot(
                 TargetId.SYSTEM,
                 SYSTEM,
@@ -168,7 +168,7 @@ class ChangeFeedTest {
         var view = new TargetView(snapshot, null);
         for (int i = 0; i < count; i++) {
             feed.publish(
-                    octets,
+                    heapBytes,
                     sequence -> new Change(
                             sequence,
                             TargetId.SYSTEM,

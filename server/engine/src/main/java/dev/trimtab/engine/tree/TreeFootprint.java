@@ -19,14 +19,14 @@ public final class TreeFootprint {
     private TreeFootprint() {}
 
     /**
-     * Octets of the tree after {@code candidate} that are its own, within a factor of about two: what was written, and for a list
+     * Bytes of the tree after {@code candidate} that are its own, within a factor of about two: what was written, and for a list
      * or leaf-list that its user orders, of which yangtools makes a copy, all its entries. Costs what the change does.
      */
-    public static long octets(DataTreeCandidate candidate) {
-        return octets(candidate.getRootNode());
+    public static long heapBytes(DataTreeCandidate candidate) {
+        return heapBytes(candidate.getRootNode());
     }
 
-    private static long octets(DataTreeCandidateNode node) {
+    private static long heapBytes(DataTreeCandidateNode node) {
         NormalizedNode after = node.dataAfter();
         if (after == null) {
             return 0;
@@ -42,7 +42,7 @@ public final class TreeFootprint {
         try {
             long sum = 0;
             for (DataTreeCandidateNode child : node.childNodes()) {
-                sum += octets(child);
+                sum += heapBytes(child);
             }
             return sum;
         } catch (VerifyException _) {

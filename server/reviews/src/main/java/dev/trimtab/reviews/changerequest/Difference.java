@@ -7,7 +7,7 @@ import dev.trimtab.core.admission.Call;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.Guesses;
+import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
@@ -51,7 +51,7 @@ public record Difference(
         SortedMap<TargetId, List<Path>> guesses = new TreeMap<>();
         for (TargetId target : write.named()) {
             write.model(target)
-                    .map(model -> Guesses.of(authorizer, write.command(), target, model))
+                    .map(model -> UnreadableWrites.of(authorizer, write.command(), target, model))
                     .filter(paths -> !paths.isEmpty())
                     .ifPresent(paths -> guesses.put(target, paths));
         }
@@ -91,7 +91,7 @@ public record Difference(
     public SortedSet<TargetId> ownTargets() {
         SortedSet<TargetId> own = new TreeSet<>(guesses.keySet());
         own.addAll(
-                Maps.filterValues(changes, change -> !change.isOnlyOfServices()).keySet());
+                Maps.filterValues(changes, change -> !change.isOnlyRendered()).keySet());
         return own.isEmpty() ? targets() : own;
     }
 

@@ -4,9 +4,9 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Streams;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
@@ -88,7 +88,7 @@ final class PriorReader {
                 .map(place -> claims.within(place)
                         .map(Claim::node)
                         .distinct()
-                        .filter(node -> claims.isOfServicesAlone(node)
+                        .filter(node -> claims.isRenderedOnly(node)
                                 && Nodes.has(intended, node)
                                 && (isNew(node) || changesConditions(node)))
                         .toList())

@@ -3,9 +3,9 @@ package dev.trimtab.southbound.diff;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.WithoutServices;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.WithoutRendered;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -52,7 +52,7 @@ public final class SharedLeafLists {
     /** Whether a node is a leaf-list in which only services have values. */
     public static boolean isShared(Match node, Claims claims) {
         return node.node() instanceof LeafSetNode<?>
-                && new WithoutServices(claims).of(node.instance(), node.node()).isEmpty();
+                && new WithoutRendered(claims).of(node.instance(), node.node()).isEmpty();
     }
 
     /** The values of one leaf-list that another one has too, in their order. */

@@ -113,7 +113,7 @@ final class RaftNode implements AutoCloseable {
     }
 
     private static AtomixCluster startMessaging(RaftSettings settings) {
-        AtomixCluster cluster = new LonelyCluster(GROUP, MEMBER.id());
+        AtomixCluster cluster = new SingleNodeCluster(GROUP, MEMBER.id());
         try {
             cluster.start().get(settings.startTimeout().toMillis(), TimeUnit.MILLISECONDS);
             return cluster;

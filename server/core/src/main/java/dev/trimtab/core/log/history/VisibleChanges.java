@@ -25,13 +25,13 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
     public Map<TargetId, TargetChange> withoutHiddenOutput(Map<TargetId, TargetChange> changes, Principal reader) {
         return Map.copyOf(Maps.filterEntries(
                 changes,
-                one -> !one.getValue().isOnlyOfServices()
+                one -> !one.getValue().isOnlyRendered()
                         || authorizer.decide(reader, Action.READ, one.getKey()).allowsAnything()));
     }
 
     /** A result as its principal may have it. Services write where the principal needs no rights. */
     public CommitResult of(CommitResult result, Principal principal) {
-        Map<TargetId, TargetChange> output = Maps.filterValues(result.targets(), TargetChange::isOnlyOfServices);
+        Map<TargetId, TargetChange> output = Maps.filterValues(result.targets(), TargetChange::isOnlyRendered);
         if (output.isEmpty() || output.size() == result.targets().size()) {
             return result; // a command that asks for no edit is the server's own, or names its targets itself
         }
@@ -61,13 +61,13 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
                         model, edits, less.apply(authorizer.visibility(decision, reader, target, model.root()))))
                 .orElseGet(() -> ofUnknownModel(edits, reader, target, decision));
         List<Edit> shown = seen.apply(change.edits());
-        boolean showsServices = !shown.isEmpty() || (change.edits().isEmpty() && decision.allows(Path.ROOT));
+        boolean showsRendered = !shown.isEmpty() || (change.edits().isEmpty() && decision.allows(Path.ROOT));
         return new TargetChange(
                 change.model(),
                 change.revision(),
                 shown,
                 change.migrated().map(one -> one.seenBy(decision).with(seen.apply(one.edits()), one.isWhole())),
-                change.requested().filter(_ -> showsServices).map(seen));
+                change.requested().filter(_ -> showsRendered).map(seen));
     }
 
     /** Nobody can say any more what was secret in it. */

@@ -124,7 +124,7 @@ final class GuardRails implements AdmissionCheck {
         List<LeafChange> all = new ArrayList<>();
         List<RecordChange> records = new ArrayList<>();
         write.parts().forEach((target, part) -> {
-            if (part.change().isOnlyOfServices()) {
+            if (part.change().isOnlyRendered()) {
                 return;
             }
             List<LeafChange> changes = owned(loop, part);

@@ -9,7 +9,6 @@ import dev.trimtab.access.policy.PolicyAuthorizer;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Renderer;
-import dev.trimtab.core.claim.Claims;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
@@ -19,6 +18,7 @@ import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.plugin.Plugins;
+import dev.trimtab.core.port.render.Claims;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -283,7 +283,7 @@ final class Lab implements AutoCloseable {
             Claims expected = full.getOrDefault(view.snapshot().target(), Claims.NONE);
             Claims actual = transactions.claims().of(view.snapshot());
             assertThat(List.copyOf(actual.all())).isEqualTo(List.copyOf(expected.all()));
-            assertThat(List.copyOf(actual.preset())).isEqualTo(List.copyOf(expected.preset()));
+            assertThat(List.copyOf(actual.userOwned())).isEqualTo(List.copyOf(expected.userOwned()));
             assertThat(expected.overridden()).isEmpty();
         }
     }

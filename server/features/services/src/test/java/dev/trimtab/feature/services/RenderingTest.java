@@ -13,10 +13,10 @@ import static dev.trimtab.feature.services.Lab.target;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -255,7 +255,7 @@ class RenderingTest {
         CommitResult both = lab.commit(removal, delete("acme", "/net"));
         assertThat(lab.get("core", "/")).isEqualTo("{}");
         lab.undo(ADMIN, both);
-        assertThat(lab.claims("core").isOfServicesAlone(NodeKey.of(Path.parse("/vlan[id=10]"))))
+        assertThat(lab.claims("core").isRenderedOnly(NodeKey.of(Path.parse("/vlan[id=10]"))))
                 .isTrue();
     }
 

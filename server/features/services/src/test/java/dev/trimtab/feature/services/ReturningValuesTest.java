@@ -83,7 +83,7 @@ class ReturningValuesTest {
 
         lab.commit(RESUME);
         assertThat(lab.get("core", "/acl")).isEqualTo(ACL);
-        assertThat(lab.claims("core").preset()).hasSize(1);
+        assertThat(lab.claims("core").userOwned()).hasSize(1);
     }
 
     @Test

@@ -13,14 +13,14 @@ import dev.trimtab.api.sequence.Steps;
 import dev.trimtab.api.sequence.Values;
 import dev.trimtab.api.sequence.Verbs;
 import dev.trimtab.api.sequence.World;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.model.Path;
@@ -151,7 +151,7 @@ public final class ServiceSteps implements Steps {
     @Override
     public void check(Step step, List<Transaction> committed) {
         if (!committed.isEmpty()) {
-            Set<ServiceInstance> instances = new TreeSet<>();
+            Set<RenderInput> instances = new TreeSet<>();
             for (TargetId target : world.targets()) {
                 noteReportedDefaults(world.snapshot(target));
                 instances.addAll(
@@ -191,7 +191,7 @@ public final class ServiceSteps implements Steps {
     }
 
     /** A preview knows no locks and no approvals. */
-    private void checkDeletion(ServiceInstance instance) {
+    private void checkDeletion(RenderInput instance) {
         Preview preview = world.platform()
                 .transactions()
                 .previews()
@@ -228,7 +228,7 @@ public final class ServiceSteps implements Steps {
     private Predicate<NodeKey> hasWrittenValue(TargetSnapshot snapshot) {
         Claims claims = world.claims(snapshot);
         Set<NodeKey> all = Values.of(snapshot).keySet();
-        Predicate<NodeKey> isAdopted = node -> claims.preset().contains(node) && claims.isOfServicesAlone(node);
+        Predicate<NodeKey> isAdopted = node -> claims.userOwned().contains(node) && claims.isRenderedOnly(node);
         List<NodeKey> written = world.ofPeople(snapshot).entrySet().stream()
                 .filter(one -> !reported.containsEntry(snapshot.target(), one.getKey()))
                 .filter(one -> !(isDefault(snapshot, one.getKey(), one.getValue())

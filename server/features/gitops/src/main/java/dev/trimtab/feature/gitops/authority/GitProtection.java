@@ -8,11 +8,11 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.Guesses;
-import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Annotations;
@@ -134,7 +134,7 @@ public final class GitProtection {
     /** The output of services is in no file. */
     private static boolean changesFiles(Candidate.@Nullable Part part) {
         return part != null
-                && (!part.change().isOnlyOfServices() || !transferred(part).isEmpty());
+                && (!part.change().isOnlyRendered() || !transferred(part).isEmpty());
     }
 
     private static List<Path> transferred(Candidate.Part part) {
@@ -181,7 +181,7 @@ public final class GitProtection {
         if (model == null) {
             return List.of();
         }
-        List<Path> places = new ArrayList<>(Guesses.of(authorizer, write.command(), target, model));
+        List<Path> places = new ArrayList<>(UnreadableWrites.of(authorizer, write.command(), target, model));
         Candidate.Part part = write.parts().get(target);
         if (part == null) {
             return places;

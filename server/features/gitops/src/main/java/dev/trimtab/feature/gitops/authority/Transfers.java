@@ -3,10 +3,10 @@ package dev.trimtab.feature.gitops.authority;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Rendered;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.WithoutServices;
 import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.WithoutRendered;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -22,9 +22,9 @@ record Transfers(Candidate.Part part, Rendered rendered, Claims before) {
     void requireInFiles(Authority authority) {
         Claims after = rendered.claims();
         for (NodeKey node : rendered.transferred()) {
-            boolean isAdopted = after.isOfServicesAlone(node);
+            boolean isAdopted = after.isRenderedOnly(node);
             if (authority.isLocked(node.path())
-                    && (isAdopted ? after.preset().contains(node) : !holdsValuesOfPeople(node))) {
+                    && (isAdopted ? after.userOwned().contains(node) : !holdsValuesOfPeople(node))) {
                 throw refusal(authority, node, isAdopted ? "to adopt it, remove it from " : "to detach it, add it to ");
             }
         }
@@ -36,7 +36,7 @@ record Transfers(Candidate.Part part, Rendered rendered, Claims before) {
         return node.value().isEmpty()
                 && part.before()
                         .read(at.id())
-                        .flatMap(found -> new WithoutServices(before).of(at, found))
+                        .flatMap(found -> new WithoutRendered(before).of(at, found))
                         .isPresent();
     }
 

@@ -1,10 +1,10 @@
 package dev.trimtab.feature.gitops.files;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.WithoutServices;
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.WithoutRendered;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
@@ -86,8 +86,8 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
     }
 
     private boolean isOfPeople(Path path, MapEntryNode entry) {
-        return !isOfServicesAlone(path)
-                || new WithoutServices(claims)
+        return !isRenderedOnly(path)
+                || new WithoutRendered(claims)
                         .of(PathResolver.logged(visible.model(), path), entry)
                         .isPresent();
     }
@@ -97,8 +97,8 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
         return !claims.isEmpty() && claims.winner(NodeKey.of(node)) != null;
     }
 
-    public boolean isOfServicesAlone(Path node) {
-        return !claims.isEmpty() && claims.isOfServicesAlone(NodeKey.of(node));
+    public boolean isRenderedOnly(Path node) {
+        return !claims.isEmpty() && claims.isRenderedOnly(NodeKey.of(node));
     }
 
     /** Whether nothing is configured. */
@@ -146,7 +146,7 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
         NormalizedNode node = visible.view()
                 .snapshot()
                 .read(at.id())
-                .flatMap(all -> new WithoutServices(claims).of(at, all))
+                .flatMap(all -> new WithoutRendered(claims).of(at, all))
                 .orElse(null);
         if (node == null || (!top.isRoot() && !visible.visibility().visible(top))) {
             return top.isRoot() ? Values.object() : null;

@@ -178,7 +178,7 @@ public final class Operations {
     /** Whether a file has an entry of a service only for the values in it. The entry itself is then neither created nor deleted. */
     private boolean isOnlyOnTheWay(SchemaNode schema, Path path, @Nullable JsonNode after) {
         return !Values.isLeaf(schema)
-                && live.isOfServicesAlone(path)
+                && live.isRenderedOnly(path)
                 && !path.hasWildcard()
                 && (after == null || after.size() > schema.keys().size());
     }

@@ -142,7 +142,7 @@ public record Planner(
         PolicyDecision writer = visible.authorizer().decide(principal, Action.WRITE, live.target());
         AllocatedLeaves allocated = authorities.allocated(live.target());
         var merge = new Merge(place -> {
-            if (place.theirs() == null && (allocated.has(place.path()) || live.isOfServicesAlone(place.path()))) {
+            if (place.theirs() == null && (allocated.has(place.path()) || live.isRenderedOnly(place.path()))) {
                 return Merge.Choice.DESCEND;
             }
             if (place.theirs() != null && isUnknown(live, place) && !writer.allows(place.path())) {

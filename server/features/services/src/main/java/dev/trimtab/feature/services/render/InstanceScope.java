@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import com.google.common.collect.Maps;
-import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.xpath.Bindings;
 import dev.trimtab.engine.xpath.XNode;
@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The variables and the targets of one instance, for one run of a rule. Not thread-safe. */
 final class InstanceScope implements Bindings {
-    private static final Interner<ServiceInstance> INSTANCES = Interners.newWeakInterner();
+    private static final Interner<RenderInput> INSTANCES = Interners.newWeakInterner();
 
     private final Offer offer;
     private final Template template;
     private final Inputs inputs;
     private final XNode instance;
-    private final ServiceInstance name;
+    private final RenderInput name;
     private final Map<String, XNode> nodes = new HashMap<>();
     private final Map<String, TargetId> selected = new HashMap<>();
     private final Map<TargetId, XNode> read = new HashMap<>();
@@ -43,7 +43,7 @@ final class InstanceScope implements Bindings {
         this.template = template;
         this.inputs = inputs;
         this.instance = requireNonNull(node.ancestor(template.instances()));
-        this.name = INSTANCES.intern(new ServiceInstance(
+        this.name = INSTANCES.intern(new RenderInput(
                 offer.definition().name(),
                 offer.home().id(),
                 Inputs.path(instance).toString()));
@@ -55,7 +55,7 @@ final class InstanceScope implements Bindings {
         return instance;
     }
 
-    ServiceInstance name() {
+    RenderInput name() {
         return name;
     }
 

@@ -3,14 +3,14 @@ package dev.trimtab.feature.services.render;
 import com.google.common.hash.Hashing;
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.core.candidate.Renderer;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
@@ -23,20 +23,20 @@ import java.util.stream.Collectors;
 /** Stores which claimed nodes a person has set too, and which are overridden. That is all of ownership that does not follow from the configurations. Thread-safe. */
 final class MarkRecords {
     private final RecordStore store;
-    private final Table<String> preset;
+    private final Table<String> userOwned;
     private final Table<String> overridden;
 
     MarkRecords(RecordStore store) {
         this.store = store;
-        this.preset = new Table<>(store, "services/preset/", Codec.TEXT);
+        this.userOwned = new Table<>(store, "services/preset/", Codec.TEXT);
         this.overridden = new Table<>(store, "services/overridden/", Codec.TEXT);
     }
 
     /** Adds the marks to claims that were just rendered. A node that differs is outdated, unless a person has changed it. */
     Claims mark(TargetId target, Claims rendered, Renderer.Configuration configuration) {
         Claims claims = rendered;
-        for (NodeKey node : nodes(preset, target)) {
-            claims = claims.withPreset(node, true);
+        for (NodeKey node : nodes(userOwned, target)) {
+            claims = claims.withUserOwned(node, true);
         }
         Set<NodeKey> changed = nodes(overridden, target);
         List<Overrides.Entry> withoutMarks = Overrides.withoutMarks(store, target);
@@ -62,7 +62,8 @@ final class MarkRecords {
     List<RecordChange> changes(Command command, TargetId target, Set<NodeKey> touched, Claims before, Claims after) {
         List<RecordChange> changes = new ArrayList<>();
         for (NodeKey node : command.dryRun() ? Set.<NodeKey>of() : touched) {
-            change(preset, target, node, before.preset(), after.preset()).ifPresent(changes::add);
+            change(userOwned, target, node, before.userOwned(), after.userOwned())
+                    .ifPresent(changes::add);
             change(overridden, target, node, before.overridden(), after.overridden())
                     .ifPresent(changes::add);
         }

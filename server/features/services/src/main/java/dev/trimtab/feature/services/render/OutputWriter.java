@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.NodeKey;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -152,7 +152,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
         Map<Integer, Claim> owned = new LinkedHashMap<>();
         for (int i = 0; i < members.size(); i++) {
             NodeKey key = NodeKey.ofMember(parent, list.schema(), members.get(i));
-            if (resolution.claims().isOfServicesAlone(key)) {
+            if (resolution.claims().isRenderedOnly(key)) {
                 owned.put(i, requireNonNull(resolution.claims().winner(key)));
             }
         }

@@ -6,11 +6,11 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -28,14 +28,14 @@ record Refusals(Command command, Authorizer authorizer) {
             "stays without its service, because it has values that a person or a loop has set;"
                     + " delete those first, set what they need in the same transaction, or detach the instance";
 
-    FailureException of(ServiceInstance instance, String message) {
+    FailureException of(RenderInput instance, String message) {
         return mayRead(instance)
                 ? at(instance, message)
                 : new Failure.FailedPrecondition("the change breaks " + name(instance) + "; an administrator sees why")
                         .asException();
     }
 
-    private static FailureException at(ServiceInstance instance, String message) {
+    private static FailureException at(RenderInput instance, String message) {
         return new Failure.Invalid(
                         instance.target(), List.of(new Violation(instance.path(), RULE, null, message, null)))
                 .asException();
@@ -76,7 +76,7 @@ record Refusals(Command command, Authorizer authorizer) {
                 .orElseGet(() -> new Failure.FailedPrecondition(message).asException());
     }
 
-    private boolean isWritten(ServiceInstance instance) {
+    private boolean isWritten(RenderInput instance) {
         Path path = instance.path();
         return command.operations().stream()
                 .anyMatch(one -> one.target().equals(instance.target()) && path.contains(one.path()));
@@ -143,15 +143,15 @@ record Refusals(Command command, Authorizer authorizer) {
     }
 
     private String owner(Claim claim) {
-        ServiceInstance instance = claim.by().instance();
+        RenderInput instance = claim.by().instance();
         return name(instance) + (mayRead(instance) ? " (rule '" + claim.by().rule() + "')" : "");
     }
 
-    private String name(ServiceInstance instance) {
+    private String name(RenderInput instance) {
         return instance.describe(command.principal(), authorizer);
     }
 
-    private boolean mayRead(ServiceInstance instance) {
+    private boolean mayRead(RenderInput instance) {
         return instance.isVisibleTo(command.principal(), authorizer);
     }
 

@@ -1,19 +1,19 @@
 package dev.trimtab.feature.services.render;
 
-import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.port.render.RenderInput;
 
 /** An instance cannot be rendered. The message names nothing but the instance's own values and the template. */
 final class RenderException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private final transient ServiceInstance instance;
+    private final transient RenderInput instance;
 
-    RenderException(ServiceInstance instance, String message) {
+    RenderException(RenderInput instance, String message) {
         super(message, null, false, false);
         this.instance = instance;
     }
 
-    ServiceInstance instance() {
+    RenderInput instance() {
         return instance;
     }
 }

@@ -8,12 +8,12 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Workspace;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
@@ -192,7 +192,7 @@ final class Rendering {
             }
             var now = new Inputs(workspace.after());
             schedule.next().forEach(job -> render(job, now));
-            Map<ServiceInstance, Boolean> detached = new HashMap<>();
+            Map<RenderInput, Boolean> detached = new HashMap<>();
             outputs.values()
                     .forEach(output -> output.apply(
                             instance -> detached.computeIfAbsent(instance, _ -> isDetached(instance, now))));
@@ -264,7 +264,7 @@ final class Rendering {
         WorkingMemory.current().need(newBytes);
     }
 
-    private boolean isDetached(ServiceInstance instance, Inputs now) {
+    private boolean isDetached(RenderInput instance, Inputs now) {
         Offer offer = change.after().offers().get(new Offer.Id(instance.service(), instance.target()));
         Template template = offer == null ? null : change.templates().of(offer).orElse(null);
         return template != null

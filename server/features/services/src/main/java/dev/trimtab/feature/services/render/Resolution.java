@@ -3,10 +3,10 @@ package dev.trimtab.feature.services.render;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.feature.services.render.OwnershipTable.Owner;
@@ -73,12 +73,12 @@ final class Resolution {
     }
 
     boolean wasAdopted(NodeKey node) {
-        return before.preset().contains(node) && before.adopter(node).isPresent();
+        return before.userOwned().contains(node) && before.adopter(node).isPresent();
     }
 
     /** Parents must come before their children. */
     void decide(NodeKey key) {
-        after = after.withPreset(key, false).withOverridden(key, false).withOutdated(key, false);
+        after = after.withUserOwned(key, false).withOverridden(key, false).withOutdated(key, false);
         if (before.winner(key) != null || after.winner(key) != null) {
             Slot.of(hand.model(), key).ifPresent(slot -> new Decision(slot).make());
         }
@@ -103,7 +103,7 @@ final class Resolution {
             this.isOverridden = before.overridden().contains(key);
             if (old == null) {
                 owner = value == null || isOnlyOnTheWay(slot) ? Owner.NOBODY : Owner.PERSON;
-            } else if (before.preset().contains(key)) {
+            } else if (before.userOwned().contains(key)) {
                 owner = wasAdopted(key) ? Owner.ADOPTED : Owner.SHARED;
             } else {
                 owner = Owner.SERVICE;
@@ -140,7 +140,7 @@ final class Resolution {
             } else {
                 meet(winner);
                 restoreShare(winner);
-                after = after.withPreset(key, owner.includesPerson());
+                after = after.withUserOwned(key, owner.includesPerson());
             }
         }
 
@@ -156,11 +156,11 @@ final class Resolution {
 
         /** An undo gives the value back instead, unless the undone change has made the share. */
         private boolean adopterLeaves() {
-            ServiceInstance adopter = before.adopter(key).orElseThrow().by().instance();
+            RenderInput adopter = before.adopter(key).orElseThrow().by().instance();
             return after.adopter(key).isEmpty()
                     && after.on(key).noneMatch(claim -> claim.by().instance().equals(adopter))
                     && !(hand.command().is(Trait.UNDO_AT_BACKENDS)
-                            && hand.undone().wasPreset(key).orElse(true));
+                            && hand.undone().wasUserOwned(key).orElse(true));
         }
 
         /** What the command itself has written or deleted is left as it is. */
@@ -276,15 +276,16 @@ final class Resolution {
 
         /** An undo, a resume and the end of an override bring back the share that people had. */
         private void restoreShare(Claim winner) {
-            Optional<Boolean> wasPreset = hand.undone().wasPreset(key);
+            Optional<Boolean> wasUserOwned = hand.undone().wasUserOwned(key);
             // An entry stays in any case while people have values in it.
-            if (on(OwnerEvent.UNDO_SHARE, wasPreset.equals(Optional.of(false))) && !slot.hasChildren()) {
+            if (on(OwnerEvent.UNDO_SHARE, wasUserOwned.equals(Optional.of(false))) && !slot.hasChildren()) {
                 transferred.add(winner);
             }
-            boolean returns = wasPreset.orElse(false)
+            boolean returns = wasUserOwned.orElse(false)
                     || (writes.containsKey(slot)
                             && hand.removals().stream()
-                                    .anyMatch(removal -> removal.wasPreset(key).orElse(false)));
+                                    .anyMatch(
+                                            removal -> removal.wasUserOwned(key).orElse(false)));
             if (on(OwnerEvent.READOPT, returns && after.adopter(key).isPresent()) && old == null && value == null) {
                 readopted.add(key);
             }

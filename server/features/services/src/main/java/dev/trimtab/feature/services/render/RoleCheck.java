@@ -4,9 +4,9 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.feature.services.catalog.Definition;
 import dev.trimtab.model.TargetId;
@@ -54,7 +54,7 @@ record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
                 : decision.access(node.isKey() ? node.path().parent() : node.path()) != PolicyDecision.Access.NONE;
     }
 
-    private static RenderException refusal(Definition definition, ServiceInstance instance, String what) {
+    private static RenderException refusal(Definition definition, RenderInput instance, String what) {
         return new RenderException(
                 instance, "the role '" + definition.role() + "' of service " + definition.name() + " may not " + what);
     }

@@ -9,13 +9,13 @@ import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.ServiceInstance;
-import dev.trimtab.core.claim.WithoutServices;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderInput;
+import dev.trimtab.core.port.render.WithoutRendered;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -87,7 +87,7 @@ final class TargetOutput {
     }
 
     /** Brings the target's draft up to the claims. Conflicts wait for the end, since a later rule may resolve them. */
-    void apply(Predicate<ServiceInstance> isDetached) {
+    void apply(Predicate<RenderInput> isDetached) {
         boolean isNeeded = applied != null
                 || !added.isEmpty()
                 || !removed.isEmpty()
@@ -122,7 +122,7 @@ final class TargetOutput {
     }
 
     /** An overruled claim has no value to leave. */
-    private Set<NodeKey> detached(Predicate<ServiceInstance> isDetached) {
+    private Set<NodeKey> detached(Predicate<RenderInput> isDetached) {
         return removed.stream()
                 .filter(claim -> isDetached.test(claim.by().instance())
                         && requireNonNull(before.winner(claim.node())).value().equals(claim.value()))
@@ -222,9 +222,9 @@ final class TargetOutput {
         NormalizedNode root = workspace.draft(target).after().root();
         Map<String, Boolean> shares = new LinkedHashMap<>();
         for (NodeKey node : last.touched()) {
-            boolean had = before.preset().contains(node);
+            boolean had = before.userOwned().contains(node);
             boolean has = after.winner(node) != null
-                    ? after.preset().contains(node)
+                    ? after.userOwned().contains(node)
                     : Slot.of(last.hand().model(), node)
                             .map(slot -> slot.valueIn(root))
                             .isPresent();
@@ -246,7 +246,7 @@ final class TargetOutput {
     }
 
     private boolean hasSameMarks(NodeKey node, Claims after) {
-        return before.preset().contains(node) == after.preset().contains(node)
+        return before.userOwned().contains(node) == after.userOwned().contains(node)
                 && before.overridden().contains(node) == after.overridden().contains(node)
                 && before.outdated().contains(node) == after.outdated().contains(node);
     }
@@ -280,12 +280,12 @@ final class TargetOutput {
                 List.of(),
                 List.of(),
                 List.of(),
-                before.preset().stream().collect(Collectors.toMap(NodeKey::toString, _ -> true)),
+                before.userOwned().stream().collect(Collectors.toMap(NodeKey::toString, _ -> true)),
                 Set.of(),
                 records.changes(
                         workspace.command(),
                         target,
-                        Sets.union(before.preset(), before.overridden()),
+                        Sets.union(before.userOwned(), before.overridden()),
                         before,
                         Claims.NONE));
     }
@@ -297,7 +297,7 @@ final class TargetOutput {
             if (edit instanceof Edit.Delete(Path path, String json)
                     && before.within(path).findAny().isPresent()) {
                 Instance at = PathResolver.logged(model, path);
-                new WithoutServices(before)
+                new WithoutRendered(before)
                         .of(at, TreeEdits.decode(model, at, json))
                         .ifPresent(rest -> own.add(new Edit.Delete(path, JsonWriter.text(at.schema(), rest))));
             } else {

@@ -3,8 +3,8 @@ package dev.trimtab.feature.services.render;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Suppliers;
-import dev.trimtab.core.claim.NodeKey;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
@@ -45,7 +45,7 @@ final class Undone {
     }
 
     /** Whether a person had a share in a node; empty if the change left that as it was. */
-    Optional<Boolean> wasPreset(NodeKey node) {
+    Optional<Boolean> wasUserOwned(NodeKey node) {
         return shares.isEmpty() ? Optional.empty() : Optional.ofNullable(shares.get(node.toString()));
     }
 

@@ -9,7 +9,7 @@ import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.schema.PathResolver;
@@ -121,7 +121,7 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                         .map(one -> json(one, visible))
                         .toList());
         if (found.size() > limit) {
-            ServiceInstance last = found.get(limit - 1).instance();
+            RenderInput last = found.get(limit - 1).instance();
             body.put("next", last.target() + ":" + last.entry());
         }
         SessionResource.answer(ctx, body);
@@ -137,15 +137,15 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
             return new Position(parts[0], parts[1]);
         }
 
-        boolean isBefore(ServiceInstance instance) {
+        boolean isBefore(RenderInput instance) {
             int order = target.compareTo(instance.target().value());
             return order < 0 || (order == 0 && entry.compareTo(instance.entry()) < 0);
         }
     }
 
-    private ServiceInstance instance(Offer offer, Path path) {
+    private RenderInput instance(Offer offer, Path path) {
         TargetSnapshot home = kernel.targets().require(offer.home().id()).snapshot();
-        return new ServiceInstance(
+        return new RenderInput(
                 offer.definition().name(),
                 home.target(),
                 PathResolver.canonical(home.model(), home.canonical(path)).toString());

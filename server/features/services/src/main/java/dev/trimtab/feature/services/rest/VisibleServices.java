@@ -4,7 +4,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.services.catalog.Catalog;
 import dev.trimtab.feature.services.catalog.Definition;
@@ -76,7 +76,7 @@ record VisibleServices(Catalog catalog, Templates templates, Authorizer authoriz
     }
 
     /** Tests whether the principal may read an instance's mode and status. */
-    Predicate<ServiceInstance> instancesOf(Offer offer) {
+    Predicate<RenderInput> instancesOf(Offer offer) {
         PolicyDecision reader =
                 authorizer.decide(principal, Action.READ, offer.home().id());
         return reader.allows(Path.ROOT)

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.services.status;
 
-import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.model.TargetId;
 import java.util.SortedMap;
 
@@ -9,7 +9,7 @@ import java.util.SortedMap;
  *
  * @param targets those that have its values, or the values of instances that it writes
  */
-public record InstanceStatus(ServiceInstance instance, Status status, SortedMap<TargetId, Share> targets) {
+public record InstanceStatus(RenderInput instance, Status status, SortedMap<TargetId, Share> targets) {
 
     /** Its part of one target. */
     public record Share(Status status, int values) {

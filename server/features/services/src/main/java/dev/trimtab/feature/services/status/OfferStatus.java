@@ -2,8 +2,8 @@ package dev.trimtab.feature.services.status;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
-import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -38,12 +38,12 @@ final class OfferStatus {
         this.state = new StateTree(model);
     }
 
-    ServiceInstance instance(String entry) {
-        return new ServiceInstance(offer.definition().name(), offer.home().id(), entry);
+    RenderInput instance(String entry) {
+        return new RenderInput(offer.definition().name(), offer.home().id(), entry);
     }
 
     /** The instance that a node is, or is in. */
-    Optional<ServiceInstance> instanceAt(Path node) {
+    Optional<RenderInput> instanceAt(Path node) {
         List<PathElement> elements = node.elements();
         return elements.size() >= list.size()
                         && meetsList(elements)
@@ -58,8 +58,8 @@ final class OfferStatus {
     }
 
     /** Takes an edit of the offer's target, and returns the instances that need an {@link #update}. */
-    List<ServiceInstance> follow(Path edited, TargetSnapshot after) {
-        Optional<ServiceInstance> one = instanceAt(edited);
+    List<RenderInput> follow(Path edited, TargetSnapshot after) {
+        Optional<RenderInput> one = instanceAt(edited);
         if (one.isPresent() || !meetsList(edited.elements())) {
             return one.stream().toList();
         }
@@ -80,7 +80,7 @@ final class OfferStatus {
     }
 
     /** @param ofValues the status that it has if it exists and is active */
-    void update(ServiceInstance instance, TargetSnapshot home, Status ofValues) {
+    void update(RenderInput instance, TargetSnapshot home, Status ofValues) {
         Instance at = PathResolver.logged(model, instance.path());
         if (!(home.read(at.id()).orElse(null) instanceof MapEntryNode entry)) {
             forget(instance.entry());
@@ -97,7 +97,7 @@ final class OfferStatus {
     }
 
     /** Empty unless the instance is suspended or detached. */
-    Optional<Status> inactive(ServiceInstance instance, TargetSnapshot home) {
+    Optional<Status> inactive(RenderInput instance, TargetSnapshot home) {
         return home.read(PathResolver.logged(model, Controls.modeAt(instance.path()))
                         .id())
                 .map(mode -> mode.body().toString())

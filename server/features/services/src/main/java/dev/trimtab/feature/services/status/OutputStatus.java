@@ -3,10 +3,10 @@ package dev.trimtab.feature.services.status;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderInput;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -16,20 +16,20 @@ import java.util.function.Consumer;
 /** How the values of each instance stand on one target. Not thread-safe. */
 final class OutputStatus {
     private final BackendSync backends;
-    private final Consumer<ServiceInstance> outdated;
+    private final Consumer<RenderInput> outdated;
 
     /** The revision that an instance waits for, until the backends have applied it. */
-    private final Map<ServiceInstance, Long> waiting = new TreeMap<>();
+    private final Map<RenderInput, Long> waiting = new TreeMap<>();
 
-    private final SetMultimap<ServiceInstance, Claim> overruled = HashMultimap.create();
+    private final SetMultimap<RenderInput, Claim> overruled = HashMultimap.create();
 
     /** The claims on nodes that are overridden or outdated. */
-    private final SetMultimap<ServiceInstance, Claim> unmet = HashMultimap.create();
+    private final SetMultimap<RenderInput, Claim> unmet = HashMultimap.create();
 
     private Claims claims = Claims.NONE;
 
     /** @param outdated is told of each instance whose status may have changed */
-    OutputStatus(BackendSync backends, Consumer<ServiceInstance> outdated) {
+    OutputStatus(BackendSync backends, Consumer<RenderInput> outdated) {
         this.backends = backends;
         this.outdated = outdated;
     }
@@ -66,7 +66,7 @@ final class OutputStatus {
     }
 
     private void note(Claim claim, long revision) {
-        ServiceInstance instance = claim.by().instance();
+        RenderInput instance = claim.by().instance();
         overruled.remove(instance, claim);
         unmet.remove(instance, claim);
         if (isOverruled(claim) && claims.all().contains(claim)) {
@@ -93,18 +93,18 @@ final class OutputStatus {
             claims.instances().keySet().forEach(outdated);
         }
         if (now.applied() > 0) {
-            Set<ServiceInstance> applied = Maps.filterValues(waiting, revision -> revision <= now.applied())
+            Set<RenderInput> applied = Maps.filterValues(waiting, revision -> revision <= now.applied())
                     .keySet();
             applied.forEach(outdated);
             applied.clear();
         }
     }
 
-    int values(ServiceInstance instance) {
+    int values(RenderInput instance) {
         return claims.instances().getOrDefault(instance, 0);
     }
 
-    Status of(ServiceInstance instance) {
+    Status of(RenderInput instance) {
         Status status = backends.last().status();
         if (waiting.containsKey(instance)) {
             return status.orWorse(Status.PENDING);

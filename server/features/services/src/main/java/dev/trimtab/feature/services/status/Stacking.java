@@ -3,17 +3,17 @@ package dev.trimtab.feature.services.status;
 import com.google.common.graph.Graphs;
 import com.google.common.graph.MutableValueGraph;
 import com.google.common.graph.ValueGraphBuilder;
-import dev.trimtab.core.claim.ServiceInstance;
+import dev.trimtab.core.port.render.RenderInput;
 import java.util.List;
 import java.util.Set;
 
 /** Which instances write into which other instances. Not thread-safe. */
 final class Stacking {
     /** An edge leads down, and has the number of claims. */
-    private final MutableValueGraph<ServiceInstance, Integer> graph =
+    private final MutableValueGraph<RenderInput, Integer> graph =
             ValueGraphBuilder.directed().allowsSelfLoops(true).build();
 
-    void count(ServiceInstance upper, ServiceInstance lower, int more) {
+    void count(RenderInput upper, RenderInput lower, int more) {
         int claims = more
                 + (graph.hasEdgeConnecting(upper, lower)
                         ? graph.edgeValue(upper, lower).orElseThrow()
@@ -23,18 +23,18 @@ final class Stacking {
             return;
         }
         graph.removeEdge(upper, lower);
-        for (ServiceInstance end : List.of(upper, lower)) {
+        for (RenderInput end : List.of(upper, lower)) {
             if (graph.nodes().contains(end) && graph.degree(end) == 0) {
                 graph.removeNode(end);
             }
         }
     }
 
-    Set<ServiceInstance> atAndBelow(ServiceInstance instance) {
+    Set<RenderInput> atAndBelow(RenderInput instance) {
         return graph.nodes().contains(instance) ? Graphs.reachableNodes(graph.asGraph(), instance) : Set.of(instance);
     }
 
-    Set<ServiceInstance> atAndAbove(ServiceInstance instance) {
+    Set<RenderInput> atAndAbove(RenderInput instance) {
         return graph.nodes().contains(instance)
                 ? Graphs.reachableNodes(Graphs.transpose(graph.asGraph()), instance)
                 : Set.of(instance);

@@ -4,11 +4,11 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multiset;
-import dev.trimtab.core.claim.Claim;
-import dev.trimtab.core.claim.Claims;
-import dev.trimtab.core.claim.NodeKey;
-import dev.trimtab.core.claim.ServiceInstance;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.services.catalog.Offer;
@@ -38,7 +38,7 @@ public final class StatusTable {
     private final Map<TargetId, OutputStatus> outputs = new HashMap<>();
     private final Map<TargetId, TargetSnapshot> snapshots = new HashMap<>();
     private final Stacking stacking = new Stacking();
-    private final Set<ServiceInstance> outdated = new TreeSet<>();
+    private final Set<RenderInput> outdated = new TreeSet<>();
 
     StatusTable(Targets targets) {
         this.targets = targets;
@@ -92,7 +92,7 @@ public final class StatusTable {
         return Objects.requireNonNull(outputs.get(target));
     }
 
-    private Optional<OfferStatus> offerOf(ServiceInstance instance) {
+    private Optional<OfferStatus> offerOf(RenderInput instance) {
         return Optional.ofNullable(offers.get(new Offer.Id(instance.service(), instance.target())));
     }
 
@@ -107,7 +107,7 @@ public final class StatusTable {
         offers.values().forEach(offer -> offer.show(targets, now));
     }
 
-    private void update(ServiceInstance instance) {
+    private void update(RenderInput instance) {
         boolean isOverriddenBelow = stacking.atAndBelow(instance).stream()
                 .anyMatch(lower -> !lower.equals(instance) && isStoppedByHand(lower));
         Status worst = shares(instance).values().stream()
@@ -119,7 +119,7 @@ public final class StatusTable {
     }
 
     /** Whether an instance is suspended or detached, and no template says so. */
-    private boolean isStoppedByHand(ServiceInstance instance) {
+    private boolean isStoppedByHand(RenderInput instance) {
         TargetSnapshot home = Objects.requireNonNull(snapshots.get(instance.target()));
         return offerOf(instance)
                         .flatMap(offer -> offer.inactive(instance, home))
@@ -127,9 +127,9 @@ public final class StatusTable {
                 && output(instance.target()).claims().winner(NodeKey.of(Controls.modeAt(instance.path()))) == null;
     }
 
-    private SortedMap<TargetId, Share> shares(ServiceInstance top) {
+    private SortedMap<TargetId, Share> shares(RenderInput top) {
         SortedMap<TargetId, Share> shares = new TreeMap<>();
-        for (ServiceInstance instance : stacking.atAndBelow(top)) {
+        for (RenderInput instance : stacking.atAndBelow(top)) {
             for (TargetId target :
                     offerOf(instance).map(one -> one.offer.reachable().keySet()).orElse(Set.of())) {
                 OutputStatus output = output(target);
@@ -152,14 +152,14 @@ public final class StatusTable {
     }
 
     /** The instances of an offer in the order of their paths. */
-    public Stream<ServiceInstance> instances(Offer offer) {
+    public Stream<RenderInput> instances(Offer offer) {
         OfferStatus status = offers.get(offer.id());
         return status == null
                 ? Stream.empty()
                 : status.byEntry.keySet().stream().map(status::instance);
     }
 
-    public Optional<InstanceStatus> find(ServiceInstance instance) {
+    public Optional<InstanceStatus> find(RenderInput instance) {
         return offerOf(instance)
                 .map(offer -> offer.byEntry.get(instance.entry()))
                 .map(status -> new InstanceStatus(instance, status, shares(instance)));

@@ -72,7 +72,7 @@ final class SecretSearch {
                 .anyMatch(change -> change.requested().isPresent())) {
             transaction
                     .targets()
-                    .forEach((other, change) -> (other.equals(target) || change.isOnlyOfServices()
+                    .forEach((other, change) -> (other.equals(target) || change.isOnlyRendered()
                                     ? flows.outputs()
                                     : flows.inputs())
                             .add(other));

@@ -1,4 +1,4 @@
-package dev.trimtab.core.claim;
+package dev.trimtab.core.port.render;
 
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
@@ -19,8 +19,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.builder.DataContainerNodeBuilder;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
-/** Takes what only services own out of a configuration. The rest is what people have set. */
-public record WithoutServices(Claims claims) {
+/** Removes the rendered values from a configuration, and keeps those that people have set. */
+public record WithoutRendered(Claims claims) {
 
     /** Empty if nothing is left. An entry stays, with its keys, while a person has a value in it. The root always stays. */
     public Optional<NormalizedNode> of(Instance at, NormalizedNode node) {
@@ -35,7 +35,7 @@ public record WithoutServices(Claims claims) {
             case MapNode list -> entries(schema, key.parent(), list);
             case LeafSetNode<?> leafList -> values(schema, key.parent(), leafList);
             case DataContainerNode inner -> inner(schema, key, inner);
-            default -> claims.isOfServicesAlone(key) ? null : node;
+            default -> claims.isRenderedOnly(key) ? null : node;
         };
     }
 
@@ -55,7 +55,7 @@ public record WithoutServices(Claims claims) {
 
     private @Nullable NormalizedNode values(SchemaNode schema, String parent, LeafSetNode<?> leafList) {
         List<?> left = leafList.body().stream()
-                .filter(value -> !claims.isOfServicesAlone(NodeKey.ofMember(parent, schema, value)))
+                .filter(value -> !claims.isRenderedOnly(NodeKey.ofMember(parent, schema, value)))
                 .map(NormalizedNode::body)
                 .toList();
         return left.isEmpty() ? null : LeafLists.node(schema, left);
@@ -75,7 +75,7 @@ public record WithoutServices(Claims claims) {
         }
         boolean existsByItself = !(node instanceof ChoiceNode)
                 && (schema.kind() != SchemaNode.Kind.CONTAINER || schema.presence())
-                && !claims.isOfServicesAlone(key);
+                && !claims.isRenderedOnly(key);
         int keys = node instanceof MapEntryNode entry ? entry.name().size() : 0;
         return existsByItself || left.size() > keys
                 ? builder(node).withValue(left).build()

@@ -1,4 +1,4 @@
-package dev.trimtab.core.claim;
+package dev.trimtab.core.port.render;
 
 import java.lang.ref.SoftReference;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.trimtab.core.claim;
+package dev.trimtab.core.port.render;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -9,15 +9,15 @@ import dev.trimtab.model.TargetId;
 import java.util.Comparator;
 
 /**
- * An entry of a service's list.
+ * A list entry from which a renderer makes values, such as a service instance.
  *
  * @param target that holds it
  * @param entry its path as text, which takes a fraction of the memory
  */
-public record ServiceInstance(String service, TargetId target, String entry) implements Comparable<ServiceInstance> {
-    private static final Comparator<ServiceInstance> ORDER = Comparator.comparing(ServiceInstance::service)
-            .thenComparing(ServiceInstance::target)
-            .thenComparing(ServiceInstance::entry);
+public record RenderInput(String service, TargetId target, String entry) implements Comparable<RenderInput> {
+    private static final Comparator<RenderInput> ORDER = Comparator.comparing(RenderInput::service)
+            .thenComparing(RenderInput::target)
+            .thenComparing(RenderInput::entry);
 
     public Path path() {
         return Path.parse(entry);
@@ -33,7 +33,7 @@ public record ServiceInstance(String service, TargetId target, String entry) imp
     }
 
     @Override
-    public int compareTo(ServiceInstance other) {
+    public int compareTo(RenderInput other) {
         return ORDER.compare(this, other);
     }
 

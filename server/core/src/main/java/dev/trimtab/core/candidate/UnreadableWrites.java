@@ -1,6 +1,5 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -21,8 +20,8 @@ import java.util.List;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Writes of values that the writer cannot read count as changes for the admission checks. Otherwise a write that passes would confirm a guess, and cost nothing. */
-public final class Guesses {
-    private Guesses() {}
+public final class UnreadableWrites {
+    private UnreadableWrites() {}
 
     /** The places of a target at which a valid command writes a value that its principal cannot compare. */
     public static List<Path> of(Authorizer authorizer, Command command, TargetId target, LoadedModel model) {
@@ -30,7 +29,7 @@ public final class Guesses {
         Visibility visibility = authorizer
                 .visibility(reader, command.principal(), target, model.root())
                 .withWriteOnly();
-        List<Path> guesses = new ArrayList<>();
+        List<Path> unreadable = new ArrayList<>();
         for (Operation operation : command.operations()) {
             Value value = operation.value();
             if (value == null || !operation.target().equals(target) || visibility.equals(Visibility.ALL)) {
@@ -41,14 +40,14 @@ public final class Guesses {
                     ? ValueReader.readAnnotated(model, at, value).node()
                     : null;
             if (!reader.allows(at.path())) {
-                guesses.add(at.path());
+                unreadable.add(at.path());
             } else if (node != null) {
                 SecretLeaves.in(at, node).stream()
                         .filter(secret -> !Mask.isIn(secret.node())
                                 && !visibility.reveals(secret.instance().path()))
-                        .forEach(secret -> guesses.add(secret.instance().path()));
+                        .forEach(secret -> unreadable.add(secret.instance().path()));
             }
         }
-        return guesses;
+        return unreadable;
     }
 }

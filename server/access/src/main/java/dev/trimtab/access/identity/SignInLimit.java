@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Limits concurrent sign-ins; the others wait. Thread-safe. */
-public final class SignInTurns {
+public final class SignInLimit {
     private final Semaphore free;
     private final Duration waitMax;
 
     /** @param waitMax after which somebody is told to come again */
-    public SignInTurns(int atOnce, Duration waitMax) {
+    public SignInLimit(int atOnce, Duration waitMax) {
         this.free = new Semaphore(atOnce);
         this.waitMax = waitMax;
     }

@@ -1,9 +1,9 @@
-package dev.trimtab.core.claim;
+package dev.trimtab.core.port.render;
 
 import java.util.Comparator;
 
 /**
- * A service instance wants a node to exist. Of the claims on one node, the one that decides sorts first.
+ * An input of the renderer wants a node to exist. Of the claims on one node, the one that decides sorts first.
  *
  * @param value of a leaf, in canonical text, and perhaps secret; the sort key of a member of an ordered list; otherwise empty
  */
@@ -22,7 +22,7 @@ public record Claim(NodeKey node, String value, Claimant by) implements Comparab
      * @param item the entry of the instance that the rule ran for, as a relative path; empty for the instance itself
      * @param adopts whether it takes over an equal value that a person has set
      */
-    public record Claimant(ServiceInstance instance, String rule, String item, int priority, boolean adopts) {}
+    public record Claimant(RenderInput instance, String rule, String item, int priority, boolean adopts) {}
 
     @Override
     public int compareTo(Claim other) {

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * Runs on a node of a cluster what its role asks for: a {@link Standby} as soon as it has caught up, and {@link Services} on top of it while it
  * leads. When its term is over, both are closed, and a new standby begins. Thread-safe.
  */
-final class Roles implements NodeServices, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(Roles.class);
+final class LeadershipManager implements NodeServices, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(LeadershipManager.class);
 
     private static final Duration RETRY = Duration.ofSeconds(2);
 
@@ -55,7 +55,7 @@ final class Roles implements NodeServices, AutoCloseable {
     /** @param termAtStart that which this member led when the standby began; 0 if it did not */
     private record Running(RaftMember member, MemberStore store, Standby standby, long termAtStart, CloseStack parts) {}
 
-    Roles(ServerConfig config, LocalNode node, Routing routing, Leader leader) {
+    LeadershipManager(ServerConfig config, LocalNode node, Routing routing, Leader leader) {
         this.config = config;
         this.node = node;
         this.routing = routing;

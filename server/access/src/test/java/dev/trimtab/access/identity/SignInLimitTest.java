@@ -8,8 +8,8 @@ import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-class SignInTurnsTest {
-    private final SignInTurns turns = new SignInTurns(2, Duration.ofMillis(1));
+class SignInLimitTest {
+    private final SignInLimit turns = new SignInLimit(2, Duration.ofMillis(1));
 
     @Test
     void oneTooManyIsToldToComeAgainAndATurnThatFailedIsOver() {

@@ -1,4 +1,4 @@
-package dev.trimtab.core.claim;
+package dev.trimtab.core.port.render;
 
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -16,28 +16,28 @@ import org.pcollections.TreePSet;
 public final class Claims {
     public static final Claims NONE = new Claims(
             TreePSet.<Claim>empty(),
-            TreePMap.<ServiceInstance, Integer>empty(),
+            TreePMap.<RenderInput, Integer>empty(),
             TreePSet.<NodeKey>empty(),
             TreePSet.<NodeKey>empty(),
             TreePSet.<NodeKey>empty());
 
-    private static final ServiceInstance FIRST = new ServiceInstance("", TargetId.SYSTEM, "");
+    private static final RenderInput FIRST = new RenderInput("", TargetId.SYSTEM, "");
 
     private final TreePSet<Claim> claims;
-    private final TreePMap<ServiceInstance, Integer> counts;
-    private final TreePSet<NodeKey> preset;
+    private final TreePMap<RenderInput, Integer> counts;
+    private final TreePSet<NodeKey> userOwned;
     private final TreePSet<NodeKey> overridden;
     private final TreePSet<NodeKey> outdated;
 
     private Claims(
             TreePSet<Claim> claims,
-            TreePMap<ServiceInstance, Integer> counts,
-            TreePSet<NodeKey> preset,
+            TreePMap<RenderInput, Integer> counts,
+            TreePSet<NodeKey> userOwned,
             TreePSet<NodeKey> overridden,
             TreePSet<NodeKey> outdated) {
         this.claims = claims;
         this.counts = counts;
-        this.preset = preset;
+        this.userOwned = userOwned;
         this.overridden = overridden;
         this.outdated = outdated;
     }
@@ -51,7 +51,7 @@ public final class Claims {
     }
 
     /** How many claims each instance has. */
-    public NavigableMap<ServiceInstance, Integer> instances() {
+    public NavigableMap<RenderInput, Integer> instances() {
         return counts;
     }
 
@@ -127,13 +127,14 @@ public final class Claims {
     }
 
     /** The claimed nodes that a person has set too. An adopted node stays among them, so that an undo can give it back. */
-    public Set<NodeKey> preset() {
-        return preset;
+    public Set<NodeKey> userOwned() {
+        return userOwned;
     }
 
     /** Whether services own a node and no person does, so that it goes with its last claim. */
-    public boolean isOfServicesAlone(NodeKey node) {
-        return winner(node) != null && (!preset.contains(node) || adopter(node).isPresent());
+    public boolean isRenderedOnly(NodeKey node) {
+        return winner(node) != null
+                && (!userOwned.contains(node) || adopter(node).isPresent());
     }
 
     /** The claimed nodes that were changed or deleted by hand, and are not restored yet. */
@@ -154,25 +155,30 @@ public final class Claims {
     public Claims with(Claim claim) {
         return claims.contains(claim)
                 ? this
-                : new Claims(claims.plus(claim), counted(claim, 1), preset, overridden, outdated);
+                : new Claims(claims.plus(claim), counted(claim, 1), userOwned, overridden, outdated);
     }
 
     public Claims without(Claim claim) {
         return claims.contains(claim)
-                ? new Claims(claims.minus(claim), counted(claim, -1), preset, overridden, outdated)
+                ? new Claims(claims.minus(claim), counted(claim, -1), userOwned, overridden, outdated)
                 : this;
     }
 
-    private TreePMap<ServiceInstance, Integer> counted(Claim claim, int more) {
-        ServiceInstance instance = claim.by().instance();
+    private TreePMap<RenderInput, Integer> counted(Claim claim, int more) {
+        RenderInput instance = claim.by().instance();
         int count = counts.getOrDefault(instance, 0) + more;
         return count == 0 ? counts.minus(instance) : counts.plus(instance, count);
     }
 
-    public Claims withPreset(NodeKey node, boolean isPreset) {
-        return preset.contains(node) == isPreset
+    public Claims withUserOwned(NodeKey node, boolean isUserOwned) {
+        return userOwned.contains(node) == isUserOwned
                 ? this
-                : new Claims(claims, counts, isPreset ? preset.plus(node) : preset.minus(node), overridden, outdated);
+                : new Claims(
+                        claims,
+                        counts,
+                        isUserOwned ? userOwned.plus(node) : userOwned.minus(node),
+                        overridden,
+                        outdated);
     }
 
     public Claims withOverridden(NodeKey node, boolean isOverridden) {
@@ -181,7 +187,7 @@ public final class Claims {
                 : new Claims(
                         claims,
                         counts,
-                        preset,
+                        userOwned,
                         isOverridden ? overridden.plus(node) : overridden.minus(node),
                         outdated);
     }
@@ -190,6 +196,6 @@ public final class Claims {
         return outdated.contains(node) == isOutdated
                 ? this
                 : new Claims(
-                        claims, counts, preset, overridden, isOutdated ? outdated.plus(node) : outdated.minus(node));
+                        claims, counts, userOwned, overridden, isOutdated ? outdated.plus(node) : outdated.minus(node));
     }
 }

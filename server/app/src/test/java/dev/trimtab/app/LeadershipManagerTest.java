@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Roles, bindings and labels of the server's configuration, by the policy that the server comes with. */
-class RolesTest {
+class LeadershipManagerTest {
     private static final String SYSTEM = "/api/v1/targets/system/data?path=/system";
     private static final String SITE = "/aether/v2.1.x/%s/site/%s";
 

@@ -1,4 +1,4 @@
-package dev.trimtab.core.claim;
+package dev.trimtab.core.port.render;
 
 import dev.trimtab.engine.schema.PathExpansion;
 import dev.trimtab.engine.schema.PathResolver;

@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  * <p>It listens on no port, so nobody else on the machine can speak raft to it (the protocol has no authentication without
  * TLS), and it starts and stops without Netty, which takes 2 s to stop.
  */
-final class LonelyCluster extends AtomixCluster {
+final class SingleNodeCluster extends AtomixCluster {
     private static final Address SELF = Address.from("127.0.0.1", 1); // a name; nothing listens there
 
-    LonelyCluster(String clusterId, String memberId) {
+    SingleNodeCluster(String clusterId, String memberId) {
         super(
                 new ClusterConfig()
                         .setClusterId(clusterId)
