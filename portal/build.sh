@@ -12,7 +12,7 @@ tools=$(cd .. && pwd)/.tools
 output=target/site/portal
 stamp=target/portal.inputs
 # What generate.mjs reads.
-others=(../server/api/src/main/resources/dev/trimtab/api/rest/api-v1.yaml ../api-gen/src/main/resources/openapi/components.json ../workflow/library
+others=(../server/{api,app,features/*}/src/main/openapi ../api-gen/src/main/resources/openapi/components.json ../workflow/library
     ../distribution/manual/settings.txt)
 
 say() { printf 'portal: %s\n' "$1"; }

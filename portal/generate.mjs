@@ -1,12 +1,22 @@
 // Writes what the portal takes from other folders to target/api/: the types of the API, as its document describes them, the workflows
 // that come with the server, and the names of its start-up settings.
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import openapiTS, { astToString } from 'openapi-typescript';
 
-const document = load(readFileSync('../server/api/src/main/resources/dev/trimtab/api/rest/api-v1.yaml', 'utf8'));
+// Each fragment is read with the common part in front of it, whose anchors it may use.
+const common = readFileSync('../server/api/src/main/openapi/common.yaml', 'utf8');
+const document = { ...load(common), paths: {} };
+delete document['x-parts'];
+const modules = ['api', 'app', ...readdirSync('../server/features').sort().map(name => `features/${name}`)];
+for (const folder of modules.map(module => `../server/${module}/src/main/openapi`).filter(existsSync)) {
+  for (const file of readdirSync(folder).sort().filter(name => name !== 'common.yaml')) {
+    const fragment = load(`common:\n${common.replace(/^(?=.)/gm, '  ')}${readFileSync(`${folder}/${file}`, 'utf8')}`);
+    Object.assign(document.paths, fragment.paths);
+    Object.assign(document.components.schemas, fragment.components?.schemas);
+  }
+}
 const shared = JSON.parse(readFileSync('../api-gen/src/main/resources/openapi/components.json', 'utf8'));
-delete document['x-responses']; // parts that the operations have taken in
 for (const [kind, parts] of Object.entries(shared)) document.components[kind] = { ...parts, ...document.components[kind] };
 mkdirSync('target/api', { recursive: true });
 writeFileSync('target/api/v1.d.ts', astToString(await openapiTS(document, { emptyObjectsUnknown: true })));

@@ -795,6 +795,7 @@ components:
       type: object
       additionalProperties: false
       required: [reason, seconds]
+      x-lenient: [reason, seconds]
       properties:
         path: {type: string, default: /}
         reason: {type: string, minLength: 1, maxLength: 1000}

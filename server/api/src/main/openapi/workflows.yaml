@@ -98,6 +98,7 @@ paths:
               type: object
               additionalProperties: false
               required: [reason]
+              x-lenient: [reason]
               properties:
                 reason: {type: string, minLength: 1, maxLength: 1000}
       responses:
@@ -188,6 +189,7 @@ paths:
               type: object
               additionalProperties: false
               required: [reason]
+              x-lenient: [reason]
               properties:
                 reason: {type: string, minLength: 1, maxLength: 1000}
       responses: *steered
@@ -206,6 +208,7 @@ paths:
               type: object
               additionalProperties: false
               required: [reason]
+              x-lenient: [reason]
               properties:
                 reason: {type: string, minLength: 1, maxLength: 1000}
                 compensate: {type: boolean, default: true, description: Whether what it has done is undone first.}

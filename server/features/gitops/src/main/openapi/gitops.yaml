@@ -204,6 +204,7 @@ components:
       type: object
       additionalProperties: false
       required: [files]
+      x-lenient: [files]
       properties:
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
         special: {$ref: '#/components/schemas/SpecialFiles'}
@@ -228,6 +229,7 @@ components:
       type: object
       additionalProperties: false
       required: [files, digest, revisions]
+      x-lenient: [files]
       properties:
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
         special: {$ref: '#/components/schemas/SpecialFiles'}

@@ -94,6 +94,7 @@ paths:
               type: object
               additionalProperties: false
               required: [reason]
+              x-lenient: [reason]
               properties:
                 reason: {type: string, minLength: 1, maxLength: 1000}
       responses: &rollout-steered
@@ -125,6 +126,7 @@ paths:
               type: object
               additionalProperties: false
               required: [reason]
+              x-lenient: [reason]
               properties:
                 reason: {type: string, minLength: 1, maxLength: 1000}
                 goBack: {type: boolean, default: true, description: Whether the clusters get their earlier versions.}

@@ -136,7 +136,8 @@ final class EndpointSource {
     }
 
     private String members(JsonNode body) {
-        List<String> required = Types.texts(body.path("required"));
+        List<String> required = new ArrayList<>(Types.texts(body.path("required")));
+        required.removeAll(Types.texts(body.path("x-lenient")));
         List<String> members = new ArrayList<>();
         body.path("properties")
                 .forEachEntry((name, schema) -> members.add("new Member(\"%s\", Member.Kind.%s, %b)"

@@ -18,7 +18,7 @@ record Fragment(String name, ObjectNode json) {
 
     /** Keys for the generator, which clients do not get. */
     private static final List<String> DIRECTIVES =
-            List.of("x-parts", "x-right", "x-cacheable", "x-more-parameters", "x-route", "x-record");
+            List.of("x-parts", "x-right", "x-cacheable", "x-more-parameters", "x-route", "x-lenient", "x-record");
 
     /** The common part, then the core's fragments, then those of the features. */
     static List<Fragment> all(Path root) throws IOException {

@@ -1,7 +1,6 @@
 package dev.trimtab.app;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.contract.credentials.ConnectionOutcomeDto;
 
 /** How a test of a connection went. The message is a sentence without its full stop. */
 record ConnectionOutcome(String outcome, String message) {
@@ -29,7 +28,7 @@ record ConnectionOutcome(String outcome, String message) {
         return new ConnectionOutcome(outcome, message + ". " + sentence);
     }
 
-    ObjectNode json() {
-        return Json.object().put("outcome", outcome).put("message", message + ".");
+    ConnectionOutcomeDto dto() {
+        return new ConnectionOutcomeDto(outcome, message + ".");
     }
 }

@@ -3,14 +3,13 @@ package dev.trimtab.app;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.data.TriedSettings;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.contract.credentials.ConnectionOutcomeDto;
 import dev.trimtab.core.Kernel;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.read.VisibleTarget;
@@ -26,14 +25,11 @@ import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.gnmi.GnmiProbe;
 import dev.trimtab.southbound.netconf.NetconfProbe;
-import io.javalin.http.Context;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,32 +40,29 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
 
     private static final int URL_MAX = 2048;
 
-    void post(Context ctx, Principal principal) {
-        TriedSettings.requireAdministrator(kernel.authorizer(), principal, "test connections");
-        Query query = Query.of(ctx, Set.of("change-set", "protocol", "url", "credentials", "backend"));
-        TargetId target = ModelRequest.target(ctx.pathParam("target"));
-        var tried = TriedSettings.of(kernel.transactions(), changeSets, ctx, query, principal);
+    ConnectionOutcomeDto post(Call<?> call) {
+        TriedSettings.requireAdministrator(kernel.authorizer(), call.principal(), "test connections");
+        TargetId target = call.target();
+        var tried = TriedSettings.of(kernel.transactions(), changeSets, call);
         TargetView system = tried.needsOthers() ? kernel.targets().require(TargetId.SYSTEM) : tried.system();
         ConnectionOutcome outcome;
         try {
-            outcome = test(query, target, system, tried.system());
+            outcome = test(call.query(), target, system, tried.system());
         } catch (BackendRefusedException e) {
             outcome = ConnectionOutcome.notTried(e.reason());
         }
-        SessionResource.answer(
-                ctx,
-                (tried.needsOthers()
-                                ? outcome.and("Your changes do not count before others have accepted them")
-                                : outcome)
-                        .json());
+        return (tried.needsOthers()
+                        ? outcome.and("Your changes do not count before others have accepted them")
+                        : outcome)
+                .dto();
     }
 
     /** Uses only {@code system}, which is either {@code wanted} or what is committed. */
     private ConnectionOutcome test(Query query, TargetId target, TargetView system, TargetView wanted)
             throws BackendRefusedException {
         CredentialSource source = name -> credentials.named(name, system);
-        String protocol = Objects.requireNonNullElse(query.text("protocol"), "http");
-        String url = Objects.requireNonNullElse(query.text("url"), "");
+        String protocol = query.text("protocol", "http");
+        String url = query.text("url", "");
         String login = query.text("credentials");
         if (url.length() > URL_MAX) {
             throw Json.malformed("url has at most " + URL_MAX + " characters");
@@ -93,7 +86,7 @@ record ConnectionProbe(Kernel kernel, ChangeSets changeSets, ServerCredentials c
             }
             case "gnmi", "netconf" -> {
                 refuse(query, protocol, "url", "credentials");
-                String name = Objects.requireNonNullElse(query.text("backend"), BackendId.DEFAULT);
+                String name = query.text("backend", BackendId.DEFAULT);
                 ConnectionSettings settings = backend(wanted, target, name)
                         .filter(one -> backend(system, target, name).equals(Optional.of(one)))
                         .orElseThrow(() -> new BackendRefusedException(target + " has no such backend on the network"));

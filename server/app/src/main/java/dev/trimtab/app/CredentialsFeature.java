@@ -5,6 +5,7 @@ import dev.trimtab.access.credentials.CredentialValidation;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.contract.credentials.CredentialsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.runtime.controller.Controller;
@@ -31,11 +32,10 @@ record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders) im
     @Override
     public void routes(RestApi api) {
         var probe = new ConnectionProbe(kernel, changeSets, new ServerCredentials(folders, kernel.targets()));
-        api.routes()
-                .post("/api/v1/targets/{target}/connection-test", api.session().administers(probe::post));
+        api.routes().answer(CredentialsApi.TEST_CONNECTION, probe::post);
         var devices = new NetconfResource(kernel, changeSets, probe.credentials());
-        api.routes().post("/api/v1/netconf/host-key", api.session().administers(devices::hostKey));
-        api.routes().post("/api/v1/netconf/model", api.session().administers(devices::model));
+        api.routes().answer(CredentialsApi.FETCH_HOST_KEY, devices::hostKey);
+        api.routes().answerJson(CredentialsApi.FETCH_DEVICE_MODEL, devices::model);
     }
 
     @Override

@@ -1,12 +1,14 @@
 package dev.trimtab.app;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.credentials.ServerCredentials;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.data.TriedSettings;
-import dev.trimtab.api.rest.http.Body;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.contract.credentials.DeviceModelRequestDto;
+import dev.trimtab.contract.credentials.HostKeyDto;
+import dev.trimtab.contract.credentials.HostKeyRequestDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
@@ -20,7 +22,6 @@ import dev.trimtab.model.Value;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.netconf.NetconfProbe;
 import dev.trimtab.southbound.netconf.session.HostKey;
-import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -45,8 +46,8 @@ final class NetconfResource {
     private final Semaphore turns = new Semaphore(AT_ONCE);
 
     @FunctionalInterface
-    private interface Question {
-        ObjectNode ask(NetconfProbe device) throws IOException;
+    private interface Question<T> {
+        T ask(NetconfProbe device) throws IOException;
     }
 
     NetconfResource(Kernel kernel, ChangeSets changeSets, ServerCredentials credentials) {
@@ -55,39 +56,36 @@ final class NetconfResource {
         this.credentials = credentials;
     }
 
-    void hostKey(Context ctx, Principal principal) {
-        Body body = body(ctx, principal, Set.of("address", "port"));
-        answer(ctx, allowed(principal, body, null), device -> {
-            HostKey key = device.hostKey();
-            return Json.object()
-                    .put("type", key.type())
-                    .put("fingerprint", key.fingerprint())
-                    .put("known-hosts", key.line());
-        });
+    HostKeyDto hostKey(Call<HostKeyRequestDto> call) {
+        HostKeyRequestDto body = body(call);
+        HostKey key =
+                ask(allowed(call.principal(), body.address(), body.portOr(PORT), null, null), NetconfProbe::hostKey);
+        return new HostKeyDto(key.type(), key.fingerprint(), key.line());
     }
 
-    void model(Context ctx, Principal principal) {
-        Body body = body(ctx, principal, Set.of("address", "port", "credentials", "profile", "implement"));
-        Set<String> wanted = body.texts("implement").orElse(Set.of());
+    JsonNode model(Call<DeviceModelRequestDto> call) {
+        DeviceModelRequestDto body = body(call);
+        Set<String> wanted = Set.copyOf(body.implementOrEmpty());
         if (!wanted.stream().allMatch(name -> name.matches("[\\w.-]*(\\*[\\w.-]*){0,3}"))) {
             throw Json.malformed("implement has names of modules, each with at most three *");
         }
-        answer(ctx, allowed(principal, body, body.requiredText("credentials")), device -> device.model(wanted));
+        ConnectionSettings settings =
+                allowed(call.principal(), body.address(), body.portOr(PORT), body.profile(), body.credentials());
+        return ask(settings, device -> device.model(wanted));
     }
 
-    private Body body(Context ctx, Principal principal, Set<String> members) {
-        TriedSettings.requireAdministrator(kernel.authorizer(), principal, "ask devices");
-        Query.of(ctx, Set.of());
-        return Body.of(ctx, members);
+    private <B> B body(Call<B> call) {
+        TriedSettings.requireAdministrator(kernel.authorizer(), call.principal(), "ask devices");
+        return call.body();
     }
 
-    private void answer(Context ctx, ConnectionSettings settings, Question question) {
+    private <T> T ask(ConnectionSettings settings, Question<T> question) {
         if (!turns.tryAcquire()) {
             throw new Failure.Throttled(AT_ONCE + " devices are being asked already", Duration.ofSeconds(1))
                     .asException();
         }
         try {
-            SessionResource.answer(ctx, question.ask(new NetconfProbe(settings, credentials)));
+            return question.ask(new NetconfProbe(settings, credentials));
         } catch (IOException e) {
             throw new Failure.FailedPrecondition("asking the device failed: " + e.getMessage()).asException();
         } finally {
@@ -96,25 +94,24 @@ final class NetconfResource {
     }
 
     /** @param login null if none is used */
-    private ConnectionSettings allowed(Principal principal, Body body, @Nullable String login) {
-        List<String> address = List.of(body.requiredText("address"));
-        int port = body.number("port").orElse(PORT);
+    private ConnectionSettings allowed(
+            Principal principal, String address, int port, @Nullable String profile, @Nullable String login) {
         return kernel.targets().all().stream()
                 .flatMap(view -> kernel.targets().settings(view.snapshot().target()).stream())
                 .flatMap(target -> target.backends().values().stream())
                 .filter(one -> one.netconf() != null
-                        && one.addresses().equals(address)
+                        && one.addresses().equals(List.of(address))
                         && one.port() == port
-                        && body.text("profile").isEmpty())
+                        && profile == null)
                 .filter(one -> login == null || login.equals(one.security().credentials()))
                 .findFirst()
                 .orElseGet(() -> tried(
                         principal,
                         Json.object()
                                 .put("protocol", "netconf")
-                                .put("address", address.getFirst())
+                                .put("address", address)
                                 .put("port", port)
-                                .put("profile", body.text("profile").orElse("standard"))
+                                .put("profile", Objects.requireNonNullElse(profile, "standard"))
                                 .put("credentials", Objects.requireNonNullElse(login, "none"))));
     }
 

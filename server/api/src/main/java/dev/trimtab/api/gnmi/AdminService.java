@@ -4,7 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identities;
 import dev.trimtab.access.identity.Tokens;
-import dev.trimtab.api.platform.Platform;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
@@ -37,6 +37,7 @@ import dev.trimtab.proto.admin.v1.RemoveModelRequest;
 import dev.trimtab.proto.admin.v1.Target;
 import dev.trimtab.proto.admin.v1.Transaction;
 import dev.trimtab.queries.pick.PickList;
+import dev.trimtab.queries.pick.PickService;
 import io.grpc.stub.StreamObserver;
 import java.time.Instant;
 import java.util.List;
@@ -56,17 +57,23 @@ final class AdminService extends AdminGrpc.AdminImplBase {
 
     private static final int PAGE_DEFAULT = 100;
 
-    private final Platform core;
+    private final Kernel kernel;
+    private final Identities identities;
+    private final History history;
+    private final PickService picks;
 
-    AdminService(Platform core) {
-        this.core = core;
+    AdminService(Kernel kernel, Identities identities, History history, PickService picks) {
+        this.kernel = kernel;
+        this.identities = identities;
+        this.history = history;
+        this.picks = picks;
     }
 
     @Override
     public void login(LoginRequest request, StreamObserver<LoginResponse> answer) {
         UnaryCalls.answer(answer, () -> {
             var basic = new Credentials.Basic(request.getUsername(), request.getPassword());
-            Identities identities = core.identities();
+
             Tokens.Issued issued = identities
                     .authenticator()
                     .logIn(
@@ -93,7 +100,7 @@ final class AdminService extends AdminGrpc.AdminImplBase {
                     .filter(name -> !name.isEmpty())
                     .map(name -> ModelMessages.wellFormed(() -> new TargetId(name)));
             var filter = new HistoryFilter(target, Path.ROOT, "", Instant.MIN, Instant.MAX);
-            History.Page page = core.history().page(Caller.principal(), filter, before, size);
+            History.Page page = history.page(Caller.principal(), filter, before, size);
             var response = ListTransactionsResponse.newBuilder()
                     .setNextBefore(page.next().orElse(0));
             page.entries().forEach(entry -> response.addTransactions(AdminMessages.transaction(entry, false)));
@@ -104,14 +111,13 @@ final class AdminService extends AdminGrpc.AdminImplBase {
     @Override
     public void getTransaction(GetTransactionRequest request, StreamObserver<Transaction> answer) {
         UnaryCalls.answer(
-                answer,
-                () -> AdminMessages.transaction(core.history().require(Caller.principal(), request.getIndex()), true));
+                answer, () -> AdminMessages.transaction(history.require(Caller.principal(), request.getIndex()), true));
     }
 
     @Override
     public void listTargets(ListTargetsRequest request, StreamObserver<ListTargetsResponse> answer) {
         UnaryCalls.answer(answer, () -> {
-            List<VisibleTarget> targets = core.reads().all(Caller.principal(), Action.READ);
+            List<VisibleTarget> targets = kernel.reads().all(Caller.principal(), Action.READ);
             Optional<VisibleTarget> system = targets.stream()
                     .filter(target -> name(target).equals(TargetId.SYSTEM))
                     .findFirst();
@@ -157,7 +163,7 @@ final class AdminService extends AdminGrpc.AdminImplBase {
     public void listModels(ListModelsRequest request, StreamObserver<ListModelsResponse> answer) {
         UnaryCalls.answer(answer, () -> {
             var response = ListModelsResponse.newBuilder();
-            core.models().all().stream()
+            kernel.models().all().stream()
                     .map(ServedModel::model)
                     .forEach(model -> response.addModels(ModelMessages.model(model)));
             return response.build();
@@ -179,20 +185,20 @@ final class AdminService extends AdminGrpc.AdminImplBase {
                 answer,
                 request.getComment(),
                 request.getDryRun(),
-                () -> ModelOperations.remove(core.models(), ModelMessages.id(request.getName(), request.getVersion())));
+                () -> ModelOperations.remove(
+                        kernel.models(), ModelMessages.id(request.getName(), request.getVersion())));
     }
 
     @Override
     public void pickValues(PickValuesRequest request, StreamObserver<PickValuesResponse> answer) {
         UnaryCalls.answer(answer, () -> {
             TargetId target = ModelMessages.wellFormed(() -> new TargetId(request.getTarget()));
-            PickList list = core.picks()
-                    .pick(
-                            core.reads().read(Caller.principal(), Action.READ, target),
-                            () -> core.reads().all(Caller.principal(), Action.READ),
-                            ModelMessages.wellFormed(() -> Path.parse(request.getPath())),
-                            request.getPrefix(),
-                            request.getLimit() == 0 ? PAGE_DEFAULT : request.getLimit());
+            PickList list = picks.pick(
+                    kernel.reads().read(Caller.principal(), Action.READ, target),
+                    () -> kernel.reads().all(Caller.principal(), Action.READ),
+                    ModelMessages.wellFormed(() -> Path.parse(request.getPath())),
+                    request.getPrefix(),
+                    request.getLimit() == 0 ? PAGE_DEFAULT : request.getLimit());
             var response = PickValuesResponse.newBuilder().setMore(list.more());
             list.values()
                     .forEach(value -> response.addValues(
@@ -205,7 +211,7 @@ final class AdminService extends AdminGrpc.AdminImplBase {
             StreamObserver<ModelChange> answer, String comment, boolean dryRun, Supplier<Operation> operation) {
         UnaryCalls.answer(answer, () -> {
             var command = new Command(Caller.principal(), List.of(operation.get()), comment, "", Map.of(), dryRun);
-            return ModelMessages.change(core.transactions().commit(command));
+            return ModelMessages.change(kernel.transactions().commit(command));
         });
     }
 

@@ -83,7 +83,7 @@ public final class GnmiServer implements AutoCloseable {
     static List<ServerServiceDefinition> services(GnmiSettings settings, Platform core) {
         GnmiServices services = GnmiServices.of(core);
         return guarded(
-                Stream.of(new GnmiService(services, settings, Clock.systemUTC()), new AdminService(core)),
+                Stream.of(new GnmiService(services, settings, Clock.systemUTC()), admin(core)),
                 services,
                 core.identities().authenticator()::authenticate);
     }
@@ -100,7 +100,7 @@ public final class GnmiServer implements AutoCloseable {
                 GnmiServices.of(core),
                 core.identities().authenticator()::authenticate,
                 Clock.systemUTC(),
-                new AdminService(core));
+                admin(core));
         server.start();
         return server;
     }
@@ -142,5 +142,9 @@ public final class GnmiServer implements AutoCloseable {
         }
         listener.close();
         tls.close();
+    }
+
+    private static AdminService admin(Platform core) {
+        return new AdminService(core.kernel(), core.identities(), core.history(), core.picks());
     }
 }

@@ -1,14 +1,12 @@
 package dev.trimtab.api.rest;
 
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ClientPresence;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.store.backup.Backups;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,9 +21,9 @@ final class BackupResource {
         this.backups = backups;
     }
 
-    void get(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        try (Backups.Backup backup = backups.begin(principal)) {
+    void get(Call<?> call) {
+        Context ctx = call.ctx();
+        try (Backups.Backup backup = backups.begin(call.principal())) {
             ctx.contentType("application/zip")
                     .header("Content-Disposition", "attachment; filename=\"" + NAME + "\"")
                     .header("Cache-Control", "no-store");

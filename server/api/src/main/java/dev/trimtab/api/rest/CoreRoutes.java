@@ -1,33 +1,26 @@
 package dev.trimtab.api.rest;
 
-import static io.javalin.http.HandlerType.DELETE;
 import static io.javalin.http.HandlerType.GET;
-import static io.javalin.http.HandlerType.PATCH;
-import static io.javalin.http.HandlerType.POST;
-import static io.javalin.http.HandlerType.PUT;
+import static io.javalin.http.HandlerType.OPTIONS;
 
 import dev.trimtab.access.identity.People;
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.api.rest.data.ActionResource;
 import dev.trimtab.api.rest.data.FindResource;
 import dev.trimtab.api.rest.data.FormResource;
+import dev.trimtab.api.rest.data.ModelWrites;
 import dev.trimtab.api.rest.data.PickResource;
-import dev.trimtab.api.rest.http.ResourceRoutes;
-import dev.trimtab.api.rest.http.RestSettings;
+import dev.trimtab.api.rest.http.ForPrincipal;
 import dev.trimtab.api.rest.identity.AccountResource;
 import dev.trimtab.api.rest.identity.AuditResource;
 import dev.trimtab.api.rest.identity.ProviderResource;
 import dev.trimtab.api.rest.identity.RightsResource;
 import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.api.rest.model.ApiDocuments;
 import dev.trimtab.api.rest.model.ApiPage;
 import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.api.rest.model.MigrationResource;
 import dev.trimtab.api.rest.model.ModelEntryResource;
 import dev.trimtab.api.rest.model.ModelResource;
-import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.NodeUrls;
-import dev.trimtab.api.rest.node.SystemState;
 import dev.trimtab.api.rest.target.AccountingResource;
 import dev.trimtab.api.rest.target.AuthorityResource;
 import dev.trimtab.api.rest.target.DriftResource;
@@ -39,246 +32,255 @@ import dev.trimtab.api.rest.transaction.ChangeSetResource;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.PastResource;
 import dev.trimtab.api.rest.transaction.PendingCommitResource;
-import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.api.rest.transaction.TransactionResource;
 import dev.trimtab.api.rest.transaction.TransactionWrites;
 import dev.trimtab.api.rest.workflow.WorkflowInstanceResource;
 import dev.trimtab.api.rest.workflow.WorkflowResource;
-import dev.trimtab.core.port.audit.AuditEvent;
-import dev.trimtab.core.port.audit.AuditEvent.Action;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.models.ModelsApi;
+import dev.trimtab.contract.reviews.ApprovalsDto;
+import dev.trimtab.contract.reviews.ChangeRequestsDto;
+import dev.trimtab.contract.reviews.ReviewsApi;
+import dev.trimtab.contract.server.ServerApi;
+import dev.trimtab.contract.targets.TargetsApi;
+import dev.trimtab.contract.transactions.TransactionsApi;
+import dev.trimtab.contract.workflows.WorkflowsApi;
+import dev.trimtab.core.runtime.controller.Health;
+import dev.trimtab.core.runtime.controller.Supervisor;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-/** The resources that every server has, whatever its features. */
+/** Wires the handlers that every server has, whatever its features. */
 final class CoreRoutes {
     private static final String MODEL = "/{model}/{version}/{target}";
 
     private final RestApi api;
     private final Platform services;
-    private final ResourceRoutes routes;
     private final SessionResource session;
-    private final RestSettings settings;
-    private final TransactionJson json;
+    private final Router routes;
     private final Changes changes;
-    private final Configurations configurations;
 
-    CoreRoutes(RestApi api, Platform services) {
+    CoreRoutes(RestApi api, Platform services, SessionResource session) {
         this.api = api;
         this.services = services;
+        this.session = session;
         this.routes = api.routes();
-        this.session = api.session();
-        this.settings = api.settings();
-        this.json = api.json();
         this.changes = api.changes();
-        this.configurations = api.configurations();
+    }
+
+    void declared(ProviderResource provider) {
+        pages();
+        sessions(provider);
+        accounts();
+        targets();
+        backends();
+        data();
+        transactions();
+        changeSets();
+        workflows();
+        models();
+        server();
     }
 
     /** The nodes of all models. They come last, since their URLs fit nearly all others. */
-    void models() {
-        routes.add("/api/v1/targets/{target}/data", api.nodes(NodeUrls.OF_DATA));
+    void nodes() {
+        Map<HandlerType, ForPrincipal> data = api.unguarded(NodeUrls.OF_DATA);
+        Stream.of(
+                        TargetsApi.GET_DATA,
+                        TargetsApi.REPLACE_DATA,
+                        TargetsApi.ADD_DATA,
+                        TargetsApi.UPDATE_DATA,
+                        TargetsApi.DELETE_DATA)
+                .forEach(one ->
+                        routes.delegate(one, Objects.requireNonNull(data.get(HandlerType.findOrCreate(one.method())))));
+        routes.add(
+                TargetsApi.GET_DATA.route(),
+                Map.of(OPTIONS, session.conditional(Objects.requireNonNull(data.get(OPTIONS)))));
         Map<HandlerType, Handler> ofModel = api.nodes(NodeUrls.OF_MODEL);
         routes.add(MODEL, ofModel);
         routes.add(MODEL + "/<path>", ofModel);
     }
 
-    /** What needs no credentials. */
-    void open(ProviderResource provider) {
-        var health = new HealthResource(services.supervisor());
-        routes.get("/api/v1/health", health::health);
-        routes.get("/api/v1/ready", health::ready);
-        routes.get("/api/v1/live", health::live);
-        routes.add("/api/v1/login", Map.of(GET, provider::ways, POST, session::login));
-        routes.get("/api/v1/oidc/login", provider::begin);
-        routes.get("/api/v1/oidc/callback", provider::finish);
-        routes.post("/api/v1/oidc/device", provider::device);
-        routes.post("/api/v1/oidc/token", provider::token);
-        routes.post("/api/v1/logout", session::logout);
-        routes.get("/", PortalPage::start);
-        routes.get("/portal", PortalPage::get);
-        routes.get("/portal/<path>", PortalPage::get);
-        routes.get("/manual/", ManualPage::get);
-        routes.get("/manual/<path>", ManualPage::get);
-        routes.get("/openapi/ui/", ApiPage::file);
-        routes.get("/openapi/ui/{file}", ApiPage::file);
+    private void pages() {
+        routes.add("/", Map.of(GET, PortalPage::start));
+        routes.add("/portal", Map.of(GET, PortalPage::get));
+        routes.add("/portal/<path>", Map.of(GET, PortalPage::get));
+        routes.add("/manual/", Map.of(GET, ManualPage::get));
+        routes.add("/manual/<path>", Map.of(GET, ManualPage::get));
+        routes.add("/openapi/ui/", Map.of(GET, ApiPage::file));
+        routes.add("/openapi/ui/{file}", Map.of(GET, ApiPage::file));
     }
 
-    void documents() {
-        var documents = new ApiDocuments(services.models());
-        routes.get("/openapi", session.known(documents::index));
-        routes.get("/openapi/{model}/<document>", session.known(documents::document));
-    }
-
-    /** What all models share. */
-    void shared() {
-        var transactions = new TransactionResource(services.history(), json, changes, settings);
-        var writes = new TransactionWrites(changes, services.changeSets(), settings);
-        routes.add(
-                "/api/v1/transactions",
-                Map.of(GET, session.known(transactions::list), POST, session.conditional(writes::post)));
-        routes.get("/api/v1/transactions/{index}", session.known(transactions::get));
-        routes.post("/api/v1/transactions/{index}/rollback", session.known(transactions::rollBack));
-        pendingCommits();
-        changeSets();
-        workflows();
-        var events = new EventResource(
-                services.events(), services.workflows(), session, new EventJson(json), settings.heartbeat());
-        routes.get("/api/v1/events", session.known(events::get));
-        var migrations = new MigrationResource(services.reads(), changes, settings);
-        routes.post("/api/v1/migrations", session.known(migrations::post));
-        var state = new SystemState(services.reads());
-        accounts();
-        var targets = new TargetResource(configurations, state);
-        var entriesOfTargets = api.writes(NodeUrls.OF_TARGETS);
-        routes.add(
-                "/api/v1/targets",
-                Map.of(GET, session.known(targets::list), POST, session.conditional(entriesOfTargets::post)));
-        routes.add(
-                "/api/v1/targets/{target}",
-                Map.of(
-                        GET, session.known(targets::get),
-                        PATCH, session.conditional(entriesOfTargets::patch),
-                        DELETE, session.conditional(entriesOfTargets::delete)));
-        routes.get("/api/v1/targets/{target}/url", session.known(targets::url));
-        routes.get("/api/v1/version", session.known(new VersionResource(services.models(), services.adapters())::get));
-        var controllers = new ControllerResource(services.supervisor(), services.authorizer());
-        routes.get("/api/v1/controllers", session.guarded(AuditEvent.Action.READ, controllers::list));
-        var cluster = new ClusterResource(services.cluster(), services.authorizer());
-        routes.get("/api/v1/cluster", session.guarded(AuditEvent.Action.READ, cluster::get));
-        routes.get("/api/v1/audit", session.known(new AuditResource(services.audit())::list));
-        routes.get("/api/v1/targets/{target}/accounting", session.known(new AccountingResource(services)::get));
-        var authority = new AuthorityResource(services.ownership());
-        routes.get("/api/v1/targets/{target}/authority", session.known(authority::get));
-        routes.add(
-                "/api/v1/targets/{target}/overrides",
-                Map.of(
-                        POST,
-                        session.administers(authority::override),
-                        DELETE,
-                        session.administers(authority::endOverride)));
-        var drift = new DriftResource(services, changes, settings);
-        routes.get("/api/v1/targets/{target}/drift", session.known(drift::get));
-        routes.post("/api/v1/targets/{target}/drift/correct", session.administers(drift::correct));
-        routes.post("/api/v1/targets/{target}/drift/adopt", session.known(drift::adopt));
-        var imports = new ImportResource(services, changes, settings);
-        routes.add(
-                "/api/v1/targets/{target}/import",
-                Map.of(
-                        GET,
-                        session.guarded(Action.READ, imports::preview),
-                        POST,
-                        session.guarded(Action.CHANGE, imports::commit)));
-        routes.get("/api/v1/backup", session.administers(new BackupResource(services.backups())::get));
-        var actions = new ActionResource(services);
-        routes.add(
-                "/api/v1/targets/{target}/actions",
-                Map.of(GET, session.known(actions::list), POST, session.known(actions::post)));
-        routes.get("/api/v1/targets/{target}/import/progress", session.guarded(Action.READ, imports::progress));
-        var find = new FindResource(configurations);
-        routes.get("/api/v1/targets/{target}/references", session.known(find::references));
-        routes.get("/api/v1/search", session.known(find::search));
-        var past = new PastResource(services.past(), services.reads());
-        routes.get("/api/v1/targets/{target}/diff", session.known(past::difference));
-        routes.get("/api/v1/targets/{target}/blame", session.known(past::blame));
-        var picks = new PickResource(configurations, services.picks());
-        var forms = new FormResource(services, picks);
-        routes.add(
-                "/api/v1/targets/{target}/pick-list",
-                Map.of(GET, session.known(picks::get), POST, session.known(forms::pickList)));
-        routes.post("/api/v1/targets/{target}/conditions", session.known(forms::conditions));
-        routes.post("/api/v1/targets/{target}/tried-value", session.known(forms::value));
-        var models = new ModelResource(services.models(), state, new Hints(services.reads()));
-        var entries = new ModelEntryResource(services.models(), changes, settings);
-        routes.get("/api/v1/models", session.known(models::list));
-        routes.add(
-                "/api/v1/models/{model}/{version}",
-                Map.of(
-                        GET, session.known(models::get),
-                        PUT, session.conditional(entries::put),
-                        DELETE, session.known(entries::delete)));
-        routes.get("/api/v1/models/{model}/{version}/schema", session.known(models::schema));
-        routes.get("/api/v1/models/{model}/{version}/nodes", session.known(models::nodes));
-        routes.get("/api/v1/models/{model}/{version}/yang/{module}", session.known(models::yang));
+    private void sessions(ProviderResource provider) {
+        routes.answer(IdentityApi.GET_LOGIN_WAYS, _ -> provider.ways());
+        routes.handle(IdentityApi.LOG_IN_WITH_PROVIDER, provider::begin);
+        routes.handle(IdentityApi.RETURN_FROM_PROVIDER, call -> provider.finish(call.ctx()));
+        routes.answer(IdentityApi.LOG_IN_ON_ANOTHER_DEVICE, provider::device);
+        routes.answer(IdentityApi.GET_TOKEN_OF_DEVICE, provider::token);
+        routes.answer(IdentityApi.LOGIN, session::login);
+        routes.handle(IdentityApi.LOGOUT, session::logout);
+        routes.answer(IdentityApi.GET_ME, session::me);
+        routes.answer(IdentityApi.CHANGE_MY_PASSWORD, session::changePassword);
     }
 
     private void accounts() {
-        routes.get("/api/v1/me", session.known(session::me));
-        routes.add("/api/v1/me/password", Map.of(PUT, session.administers(session::changePassword)));
-        var rights =
-                new RightsResource(services.authorizer(), services.identities().people());
-        routes.get("/api/v1/rights", session.guarded(Action.READ, rights::get));
-        var users = new AccountResource(services, People.Kind.USER);
-        routes.add(
-                "/api/v1/users",
-                Map.of(GET, session.guarded(Action.READ, users::list), POST, session.administers(users::createUser)));
-        routes.add("/api/v1/users/{name}", one(users, session));
-        routes.add("/api/v1/users/{name}/password", Map.of(PUT, session.administers(users::setPassword)));
-        var programs = new AccountResource(services, People.Kind.SERVICE);
-        routes.add(
-                "/api/v1/service-accounts",
-                Map.of(
-                        GET,
-                        session.guarded(Action.READ, programs::list),
-                        POST,
-                        session.administers(programs::createServiceAccount)));
-        routes.add("/api/v1/service-accounts/{name}", one(programs, session));
-        routes.post("/api/v1/service-accounts/{name}/tokens", session.administers(programs::createToken));
-        routes.add(
-                "/api/v1/service-accounts/{name}/tokens/{token}",
-                Map.of(DELETE, session.administers(programs::revokeToken)));
+        People people = services.identities().people();
+        var accounts = new AccountResource(services.kernel(), people, services.changeSets(), services.changeRequests());
+        routes.answer(IdentityApi.GET_RIGHTS, new RightsResource(services.authorizer(), people)::get);
+        routes.answer(IdentityApi.LIST_USERS, accounts::users);
+        routes.answer(IdentityApi.ADD_USER, accounts::addUser);
+        routes.answer(IdentityApi.GET_USER, accounts::user);
+        routes.answer(IdentityApi.CHANGE_USER, accounts::changeUser);
+        routes.handle(IdentityApi.REMOVE_USER, call -> accounts.remove(call, People.Kind.USER));
+        routes.answer(IdentityApi.SET_PASSWORD, accounts::setPassword);
+        routes.answer(IdentityApi.LIST_SERVICE_ACCOUNTS, accounts::serviceAccounts);
+        routes.answer(IdentityApi.ADD_SERVICE_ACCOUNT, accounts::addServiceAccount);
+        routes.answer(IdentityApi.GET_SERVICE_ACCOUNT, accounts::serviceAccount);
+        routes.answer(IdentityApi.CHANGE_SERVICE_ACCOUNT, accounts::changeServiceAccount);
+        routes.handle(IdentityApi.REMOVE_SERVICE_ACCOUNT, call -> accounts.remove(call, People.Kind.SERVICE));
+        routes.answer(IdentityApi.CREATE_TOKEN, accounts::createToken);
+        routes.handle(IdentityApi.REVOKE_TOKEN, accounts::revokeToken);
+        routes.answerJson(IdentityApi.LIST_AUDIT_EVENTS, new AuditResource(services.audit())::list);
     }
 
-    private static Map<HandlerType, Handler> one(AccountResource accounts, SessionResource session) {
-        return Map.of(
-                GET, session.guarded(Action.READ, accounts::get),
-                PATCH, session.administers(accounts::patch),
-                DELETE, session.administers(accounts::delete));
+    private void targets() {
+        var targets = new TargetResource(api.configurations(), services.reads());
+        ModelWrites entries = api.writes(NodeUrls.OF_TARGETS);
+        routes.answer(TargetsApi.LIST_TARGETS, targets::list);
+        routes.delegate(TargetsApi.ADD_TARGET, entries::post);
+        routes.answerJson(TargetsApi.GET_TARGET, targets::get);
+        routes.delegate(TargetsApi.UPDATE_TARGET, entries::patch);
+        routes.delegate(TargetsApi.DELETE_TARGET, entries::delete);
+        routes.answer(TargetsApi.GET_URL, targets::url);
+        var authority = new AuthorityResource(services.ownership());
+        routes.answerJson(TargetsApi.GET_AUTHORITY, authority::get);
+        routes.answerJson(TargetsApi.OVERRIDE_AUTHORITY, authority::override);
+        routes.handle(TargetsApi.END_OVERRIDE, authority::endOverride);
     }
 
-    private void pendingCommits() {
-        var commits = new PendingCommitResource(services.transactions().confirmedCommits(), changes, settings);
-        routes.get("/api/v1/pending-commits", session.known(commits::list));
-        routes.post("/api/v1/pending-commits/{id}/confirm", session.known(commits::confirm));
-        routes.post("/api/v1/pending-commits/{id}/cancel", session.known(commits::cancel));
-        routes.post("/api/v1/pending-commits/{id}/extend", session.known(commits::extend));
+    private void backends() {
+        routes.answer(TargetsApi.GET_ACCOUNTING, new AccountingResource(services.reads(), services.backends())::get);
+        var drift = new DriftResource(services.backendService(), changes);
+        routes.answer(TargetsApi.GET_DRIFT, drift::get);
+        routes.answer(TargetsApi.CORRECT_DRIFT, drift::correct);
+        routes.handle(TargetsApi.ADOPT_DRIFT, drift::adopt);
+        var imports = new ImportResource(services.backendService(), changes);
+        routes.answer(TargetsApi.PREVIEW_IMPORT, imports::preview);
+        routes.handle(TargetsApi.IMPORT_CONFIGURATION, imports::commit);
+        routes.answer(TargetsApi.GET_IMPORT_PROGRESS, imports::progress);
+    }
+
+    private void data() {
+        routes.answer(TargetsApi.LIST_ACTIONS, api.actions()::list);
+        routes.handle(TargetsApi.CALL_ACTION, api.actions()::post);
+        var find = new FindResource(api.configurations());
+        routes.answer(TargetsApi.LIST_REFERENCES, find::references);
+        routes.answer(TargetsApi.SEARCH, find::search);
+        var picks = new PickResource(api.configurations(), services.picks());
+        var forms = new FormResource(services.changeSets(), services.transactions(), picks);
+        routes.answer(TargetsApi.GET_PICK_LIST, picks::get);
+        routes.answer(TargetsApi.GET_PICK_LIST_AFTER, forms::pickList);
+        routes.answer(TargetsApi.CHECK_CONDITIONS, forms::conditions);
+        routes.answer(TargetsApi.GET_VALUE_AFTER, forms::value);
+    }
+
+    private void transactions() {
+        var transactions = new TransactionResource(services.history(), api.json(), changes);
+        routes.answer(TransactionsApi.LIST_TRANSACTIONS, transactions::list);
+        routes.handle(TransactionsApi.COMMIT_TRANSACTION, new TransactionWrites(changes, services.changeSets())::post);
+        routes.answer(TransactionsApi.GET_TRANSACTION, transactions::get);
+        routes.handle(TransactionsApi.ROLL_BACK_TRANSACTION, transactions::rollBack);
+        var commits = new PendingCommitResource(services.transactions().confirmedCommits(), changes);
+        routes.answer(TransactionsApi.LIST_PENDING_COMMITS, commits::list);
+        routes.handle(TransactionsApi.CONFIRM_COMMIT, commits::confirm);
+        routes.handle(TransactionsApi.CANCEL_COMMIT, commits::cancel);
+        routes.answer(TransactionsApi.EXTEND_COMMIT, commits::extend);
+        routes.handle(TransactionsApi.MIGRATE_TARGETS, new MigrationResource(services.reads(), changes)::post);
+        var past = new PastResource(services.past(), services.reads());
+        routes.answer(TransactionsApi.GET_DIFFERENCE, past::difference);
+        routes.handle(TransactionsApi.GET_BLAME, past::blame);
+        var events = new EventResource(
+                services.events(),
+                services.workflows(),
+                session,
+                new EventJson(api.json()),
+                api.settings().heartbeat());
+        routes.handle(TransactionsApi.FOLLOW_EVENTS, call -> events.get(call.ctx(), call.principal()));
     }
 
     private void changeSets() {
-        var sets = new ChangeSetResource(services.changeSets(), services.changeRequests(), changes, settings);
+        var sets = new ChangeSetResource(services.changeSets(), services.changeRequests(), changes);
+        routes.answer(ReviewsApi.LIST_CHANGE_SETS, sets::list);
+        routes.answer(ReviewsApi.CREATE_CHANGE_SET, sets::create);
+        routes.answer(ReviewsApi.GET_CHANGE_SET, sets::get);
+        routes.answer(ReviewsApi.RENAME_CHANGE_SET, sets::rename);
+        routes.handle(ReviewsApi.DELETE_CHANGE_SET, sets::discard);
+        routes.answer(ReviewsApi.ADD_OPERATIONS, sets::add);
+        routes.answer(ReviewsApi.RESTORE_PLACE, sets::restore);
+        routes.answer(ReviewsApi.REMOVE_OPERATION, sets::remove);
+        routes.answer(ReviewsApi.REVIEW_CHANGE_SET, sets::review);
+        routes.handle(ReviewsApi.COMMIT_CHANGE_SET, call -> sets.commit(call, call.param("id"), ""));
         var warnings = new ApproverWarnings(services.identities().people(), services.authorizer());
-        new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, false)
-                .addTo(routes, session);
-        new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, true)
-                .addTo(routes, session);
-        String one = "/api/v1/change-sets/{id}";
-        routes.add("/api/v1/change-sets", Map.of(GET, session.known(sets::list), POST, session.known(sets::create)));
-        routes.add(
-                one,
-                Map.of(
-                        GET, session.known(sets::get),
-                        PATCH, session.known(sets::rename),
-                        DELETE, session.known(sets::discard)));
-        routes.add(
-                one + "/operations",
-                Map.of(POST, session.guarded(Action.CHANGE, sets::add), DELETE, session.known(sets::restore)));
-        routes.add(one + "/operations/{number}", Map.of(DELETE, session.known(sets::remove)));
-        routes.get(one + "/review", session.known(sets::review));
-        routes.post(one + "/commit", session.known(sets::commit));
+        var requests = new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, false);
+        routes.answer(ReviewsApi.LIST_CHANGE_REQUESTS, call -> new ChangeRequestsDto(requests.list(call)));
+        routes.answer(ReviewsApi.CREATE_CHANGE_REQUEST, requests::request);
+        routes.answer(ReviewsApi.GET_CHANGE_REQUEST, requests::get);
+        routes.handle(ReviewsApi.WITHDRAW_CHANGE_REQUEST, requests::withdraw);
+        routes.answer(ReviewsApi.APPROVE_CHANGE_REQUEST, call -> requests.decide(call, true));
+        routes.answer(ReviewsApi.REJECT_CHANGE_REQUEST, call -> requests.decide(call, false));
+        routes.handle(ReviewsApi.COMMIT_CHANGE_REQUEST, requests::commit);
+        var approvals = new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, true);
+        routes.answer(ReviewsApi.LIST_APPROVALS, call -> new ApprovalsDto(approvals.list(call)));
+        routes.answer(ReviewsApi.REQUEST_APPROVAL, approvals::request);
+        routes.answer(ReviewsApi.GET_APPROVAL, approvals::get);
+        routes.handle(ReviewsApi.WITHDRAW_APPROVAL, approvals::withdraw);
+        routes.answer(ReviewsApi.APPROVE_REQUEST, call -> approvals.decide(call, true));
+        routes.answer(ReviewsApi.REJECT_REQUEST, call -> approvals.decide(call, false));
+        routes.handle(ReviewsApi.COMMIT_APPROVED, approvals::commit);
     }
 
     private void workflows() {
         var workflows = new WorkflowResource(services.workflows());
-        routes.get("/api/v1/workflows", session.known(workflows::list));
-        routes.get("/api/v1/workflows/{name}", session.known(workflows::get));
-        routes.post("/api/v1/workflows/{name}/instances", session.administers(workflows::start));
-        routes.post("/api/v1/workflows/{name}/cancel-failed", session.administers(workflows::cancelFailed));
+        routes.answer(WorkflowsApi.LIST_WORKFLOWS, workflows::list);
+        routes.answer(WorkflowsApi.GET_WORKFLOW, workflows::get);
+        routes.answer(WorkflowsApi.START_WORKFLOW, workflows::start);
+        routes.answer(WorkflowsApi.CANCEL_FAILED_WORKFLOW_INSTANCES, workflows::cancelFailed);
         var instances = new WorkflowInstanceResource(services.workflows());
-        String one = "/api/v1/workflow-instances/{id}";
-        routes.get("/api/v1/workflow-instances", session.known(instances::list));
-        routes.get(one, session.known(instances::get));
-        routes.post(one + "/retry", session.administers(instances::retry));
-        routes.post(one + "/skip", session.administers(instances::skip));
-        routes.post(one + "/cancel", session.administers(instances::cancel));
-        routes.post(one + "/approval", session.administers(instances::decide));
+        routes.answer(WorkflowsApi.LIST_WORKFLOW_INSTANCES, instances::list);
+        routes.answer(WorkflowsApi.GET_WORKFLOW_INSTANCE, instances::get);
+        routes.answer(WorkflowsApi.RETRY_WORKFLOW_INSTANCE, instances::retry);
+        routes.answer(WorkflowsApi.SKIP_WORKFLOW_STEP, instances::skip);
+        routes.answer(WorkflowsApi.CANCEL_WORKFLOW_INSTANCE, instances::cancel);
+        routes.answer(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, instances::decide);
+    }
+
+    private void models() {
+        var models = new ModelResource(services.models(), services.reads(), new Hints(services.reads()));
+        var entries = new ModelEntryResource(services.models(), changes);
+        routes.answer(ModelsApi.LIST_MODELS, models::list);
+        routes.answer(ModelsApi.GET_MODEL, models::get);
+        routes.handle(ModelsApi.ADD_MODEL, entries::put);
+        routes.handle(ModelsApi.REMOVE_MODEL, entries::delete);
+        routes.answerJson(ModelsApi.GET_SCHEMA, models::schema);
+        routes.answer(ModelsApi.FIND_NODES, models::nodes);
+        routes.handle(ModelsApi.GET_YANG, models::yang);
+        routes.answer(ModelsApi.LIST_DOCUMENTS, _ -> api.documents().index());
+        routes.handle(ModelsApi.GET_DOCUMENT, api.documents()::document);
+    }
+
+    private void server() {
+        Supervisor supervisor = services.supervisor();
+        var server = new ServerResource(
+                supervisor, services.authorizer(), services.cluster(), services.models(), services.adapters());
+        routes.answer(ServerApi.GET_HEALTH, call -> server.health(call, supervisor.health()));
+        routes.answer(ServerApi.GET_READY, call -> server.health(call, supervisor.isReady() ? Health.UP : Health.DOWN));
+        routes.answer(ServerApi.GET_LIVE, call -> server.health(call, Health.UP));
+        routes.answer(ServerApi.LIST_CONTROLLERS, server::controllers);
+        routes.answerJson(ServerApi.GET_CLUSTER, server::cluster);
+        routes.answer(ServerApi.GET_VERSION, _ -> server.version());
+        routes.handle(ServerApi.TAKE_BACKUP, new BackupResource(services.backups())::get);
     }
 }

@@ -1,16 +1,19 @@
 package dev.trimtab.api.rest;
 
+import static dev.trimtab.api.rest.http.Dtos.raw;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.node.SystemState;
 import dev.trimtab.api.rest.target.TargetResource;
 import dev.trimtab.api.rest.transaction.ChangeSetJson;
 import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.api.rest.workflow.WorkflowJson;
+import dev.trimtab.contract.Wire;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.queries.event.Event;
 import dev.trimtab.workflow.runtime.InstanceUpdates;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Events as server-sent events have them: a name, JSON, and for what has a place in the log an id to go on from. */
@@ -46,7 +49,8 @@ final class EventJson {
 
     static ObjectNode data(InstanceUpdates.News news) {
         return switch (news) {
-            case InstanceUpdates.News.Changed(var instance) -> WorkflowJson.summary(instance);
+            case InstanceUpdates.News.Changed(var instance) ->
+                WorkflowJson.summary(instance).toJson();
             case InstanceUpdates.News.Gone(String id) -> Json.object().put("id", id);
         };
     }
@@ -64,27 +68,18 @@ final class EventJson {
 
     ObjectNode data(Event event) {
         return switch (event) {
-            case Event.Committed(var entry) -> transactions.entry(entry, false);
+            case Event.Committed(var entry) -> transactions.entry(entry, false).toJson();
             case Event.Missed(long transaction) -> Json.object().put("transaction", transaction);
             case Event.Answered(var result) -> answer(result);
-            case Event.TargetChanged(var target, var state) -> {
-                ObjectNode json = TargetResource.json(target);
-                SystemState.add(state, json);
-                yield json;
-            }
+            case Event.TargetChanged(var target, var state) ->
+                withState(TargetResource.dto(target).toJson(), state);
             case Event.TargetGone(var target) -> Json.object().put("name", target.value());
-            case Event.Reported(var target, var time, var edits, boolean more) -> {
-                ObjectNode json = Json.object().put("name", target.value()).put("time", time.toString());
-                json.set("edits", TransactionJson.edits(edits));
-                yield json.put("more", more);
-            }
-            case Event.ModelChanged(var model, var state) -> {
-                ObjectNode json = model(model.id()).put("title", model.title());
-                SystemState.add(state, json);
-                yield json;
-            }
+            case Event.Reported(var target, var time, var edits, boolean more) ->
+                Wire.object("name", target.value(), "time", time, "edits", TransactionJson.edits(edits), "more", more);
+            case Event.ModelChanged(var model, var state) ->
+                withState(model(model.id()).put("title", model.title()), state);
             case Event.ModelGone(var model) -> model(model);
-            case Event.ChangeSetChanged(var set) -> ChangeSetJson.summary(set);
+            case Event.ChangeSetChanged(var set) -> ChangeSetJson.summary(set).toJson();
             case Event.ChangeSetGone(String id) -> Json.object().put("id", id);
             case Event.Ready(long transaction) -> Json.object().put("transaction", transaction);
         };
@@ -102,5 +97,10 @@ final class EventJson {
 
     private static ObjectNode model(ModelId id) {
         return Json.object().put("name", id.name()).put("version", id.version());
+    }
+
+    private static ObjectNode withState(ObjectNode json, Optional<String> state) {
+        state.ifPresent(text -> json.set("state", raw(text)));
+        return json;
     }
 }

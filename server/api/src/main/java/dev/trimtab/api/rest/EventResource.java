@@ -3,7 +3,6 @@ package dev.trimtab.api.rest;
 import dev.trimtab.api.rest.http.ClientPresence;
 import dev.trimtab.api.rest.http.EventStream;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.FailureException;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,7 +42,7 @@ final class EventResource {
 
     /** Answers until the client leaves or may see nothing any more. */
     void get(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
+
         OptionalLong last = last(ctx);
         if (ctx.method().equals(HandlerType.HEAD)) {
             ctx.contentType(EventStream.TYPE);

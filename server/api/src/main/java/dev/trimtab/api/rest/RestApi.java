@@ -15,9 +15,11 @@ import dev.trimtab.api.rest.data.ListPages;
 import dev.trimtab.api.rest.data.ModelReads;
 import dev.trimtab.api.rest.data.ModelWrites;
 import dev.trimtab.api.rest.http.Fingerprints;
-import dev.trimtab.api.rest.http.ResourceRoutes;
+import dev.trimtab.api.rest.http.ForPrincipal;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.model.ApiDocuments;
+import dev.trimtab.api.rest.model.CommonApi;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.api.rest.transaction.Changes;
@@ -25,29 +27,35 @@ import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.queries.list.ListService;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
+import java.util.HashMap;
 import java.util.Map;
 
 /** What resources are added to and built from, while the REST server starts. */
 public final class RestApi {
     private final Platform platform;
     private final RestSettings settings;
-    private final ResourceRoutes routes;
+    private final Router routes;
     private final SessionResource session;
     private final TransactionJson json;
     private final Changes changes;
     private final Configurations configurations;
+    private final ApiDocuments documents;
+    private final ActionResource actions;
     private final ListPages pages;
     private final Fingerprints fingerprints;
     private Dialect dialect = Dialect.NONE;
 
-    RestApi(Platform platform, RestSettings settings, ResourceRoutes routes, SessionResource session) {
+    RestApi(Platform platform, RestSettings settings, Router routes, SessionResource session, CommonApi document) {
         this.platform = platform;
         this.settings = settings;
         this.routes = routes;
         this.session = session;
         this.json = new TransactionJson(platform.backends(), platform.past());
-        this.changes = new Changes(platform, json);
-        this.configurations = new Configurations(platform);
+        this.changes = new Changes(
+                platform.transactions(), platform.changeRequests(), platform.backendService(), json, settings);
+        this.configurations = new Configurations(platform.kernel(), platform.past(), platform.changeSets());
+        this.documents = new ApiDocuments(platform.models(), document);
+        this.actions = new ActionResource(platform.actions(), platform.reads(), platform.targets());
         this.pages = new ListPages(new ListService(platform.reads()));
         this.fingerprints = new Fingerprints(platform.identities().keyedHash());
     }
@@ -59,16 +67,23 @@ public final class RestApi {
 
     /** The handlers of every node of a target. */
     public Map<HandlerType, Handler> nodes(NodeUrls urls) {
+        Map<HandlerType, Handler> guarded = new HashMap<>();
+        unguarded(urls)
+                .forEach((method, handler) -> guarded.put(
+                        method, method.equals(GET) ? session.known(handler) : session.conditional(handler)));
+        return guarded;
+    }
+
+    Map<HandlerType, ForPrincipal> unguarded(NodeUrls urls) {
         var reads = new ModelReads(configurations, pages, urls, fingerprints, platform.ownership(), dialect);
         ModelWrites writes = writes(urls);
-        var actions = new ActionResource(platform);
         return Map.of(
-                GET, session.known(actions.or(urls, urls == NodeUrls.OF_MODEL ? dialect.get(reads::get) : reads::get)),
-                PUT, session.conditional(actions.or(urls, writes::put)),
-                POST, session.conditional(actions.or(urls, writes::post)),
-                PATCH, session.conditional(actions.or(urls, writes::patch)),
-                DELETE, session.conditional(actions.or(urls, writes::delete)),
-                OPTIONS, session.conditional(actions.or(urls, reads::options)));
+                GET, actions.or(urls, urls == NodeUrls.OF_MODEL ? dialect.get(reads::get) : reads::get),
+                PUT, actions.or(urls, writes::put),
+                POST, actions.or(urls, writes::post),
+                PATCH, actions.or(urls, writes::patch),
+                DELETE, actions.or(urls, writes::delete),
+                OPTIONS, actions.or(urls, reads::options));
     }
 
     ModelWrites writes(NodeUrls urls) {
@@ -80,12 +95,16 @@ public final class RestApi {
         return settings;
     }
 
-    public ResourceRoutes routes() {
+    public Router routes() {
         return routes;
     }
 
-    public SessionResource session() {
-        return session;
+    public ApiDocuments documents() {
+        return documents;
+    }
+
+    ActionResource actions() {
+        return actions;
     }
 
     public TransactionJson json() {

@@ -13,6 +13,7 @@ import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.identity.ProviderResource;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.model.CommonApi;
 import dev.trimtab.core.runtime.StartException;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
@@ -116,7 +117,7 @@ public final class RestServer implements AutoCloseable {
         Problems.register(config.routes);
         var origins = new Origins(settings.http().origins());
         config.routes.before(origins::allowTrusted);
-        routes(new ResourceRoutes(config.routes, resources), origins);
+        routes(new ResourceRoutes(config.routes), origins);
     }
 
     private static CompressionStrategy compression(int level) {
@@ -129,13 +130,14 @@ public final class RestServer implements AutoCloseable {
                 services.signIns(), settings.http().url(), services.identities().authenticator());
         var session = new SessionResource(
                 services.identities(), origins, new RequestLimits(rate, services.memory()), provider, services.audit());
-        var api = new RestApi(services, settings, routes, session);
-        var core = new CoreRoutes(api, services);
-        core.open(provider);
-        core.documents();
-        core.shared();
+        var document = new CommonApi();
+        var api = new RestApi(services, settings, new Router(routes, session, document), session, document);
+        var core = new CoreRoutes(api, services, session);
+        core.declared(provider);
         extensions.forEach(extension -> extension.routes(api));
-        core.models();
+        core.nodes();
+        document.complete();
+        resources.putAll(routes.register());
     }
 
     /** Ends what is being served and takes nothing new. */

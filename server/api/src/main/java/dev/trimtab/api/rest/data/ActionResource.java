@@ -1,18 +1,18 @@
 package dev.trimtab.api.rest.data;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.platform.Platform;
+import static dev.trimtab.api.rest.http.Dtos.each;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ForPrincipal;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.ResourceRoutes;
 import dev.trimtab.api.rest.http.TagList;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.apigen.FormSchema;
+import dev.trimtab.contract.targets.NodeActionDto;
+import dev.trimtab.contract.targets.NodeActionsDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.TargetView;
@@ -28,47 +28,32 @@ import dev.trimtab.model.Value;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.util.Optional;
-import java.util.Set;
 
 /** YANG actions and RPCs: which ones a node has, and POST to the node's URL with the action's name after it. */
-public final class ActionResource {
-    private final ActionService actions;
-    private final ReadService reads;
-    private final Targets targets;
-
-    public ActionResource(Platform services) {
-        this.actions = services.actions();
-        this.reads = services.reads();
-        this.targets = services.targets();
-    }
+public record ActionResource(ActionService actions, ReadService reads, Targets targets) {
 
     /** The actions of the node at {@code path}, with the schemas of their forms. */
-    public void list(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("path"));
-        TargetId target = ModelRequest.target(ctx.pathParam("target"));
-        Path node = query.text("path") == null ? Path.ROOT : query.path("path");
-        LoadedModel model = reads.read(principal, Action.READ, target).model();
-        ObjectNode answer = Json.object();
-        ArrayNode all = answer.putArray("actions");
-        for (ActionService.Offer offer : actions.offers(principal, target, node)) {
-            ObjectNode json = all.addObject()
-                    .put("name", offer.action().name())
-                    .put("path", offer.path().toString())
-                    .put("may-call", offer.mayCall())
-                    .put("implemented", offer.isImplemented());
-            if (offer.isImplemented()) { // a vendor's model has thousands of others
-                json.set("input", FormSchema.whole(model, offer.action().input()));
-                json.set("output", FormSchema.whole(model, offer.action().output()));
-            }
+    public NodeActionsDto list(Call<?> call) {
+        TargetId target = call.target();
+        Path node = call.query().pathOrRoot("path");
+        LoadedModel model = reads.read(call.principal(), Action.READ, target).model();
+        return new NodeActionsDto(each(actions.offers(call.principal(), target, node), offer -> dto(offer, model)));
+    }
+
+    private static NodeActionDto dto(ActionService.Offer offer, LoadedModel model) {
+        var action = new NodeActionDto(
+                offer.action().name(), offer.path().toString(), offer.mayCall(), offer.isImplemented());
+        if (!offer.isImplemented()) { // a vendor's model has thousands of these
+            return action;
         }
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(answer));
+        return action.withInput(FormSchema.whole(model, offer.action().input()))
+                .withOutput(FormSchema.whole(model, offer.action().output()));
     }
 
     /** Calls the action at {@code path}, for clients that know no model. The answer always has a body. */
-    public void post(Context ctx, Principal principal) {
-        Path path = Query.of(ctx, Set.of("path")).path("path");
-        TargetId target = ModelRequest.target(ctx.pathParam("target"));
-        ctx.result(call(ctx, principal, target, path));
+    public void post(Call<?> call) {
+        Path path = call.query().path("path");
+        call.ctx().result(call(call.ctx(), call.principal(), call.target(), path));
     }
 
     /** Answers the requests whose URL names an action, and leaves all others to {@code data}. */

@@ -1,8 +1,8 @@
 package dev.trimtab.api.rest.data;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
+import static dev.trimtab.api.rest.http.Dtos.raw;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.http.EntityTag;
 import dev.trimtab.api.rest.http.Fingerprints;
 import dev.trimtab.api.rest.http.Problem;
@@ -13,6 +13,7 @@ import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.contract.common.ApiPlaceDto;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes changes under the conditions of {@code If-Match} and {@code If-None-Match}. They are looked at when the change is committed, so that
@@ -158,21 +160,21 @@ public final class Conditions {
         }
         VisibleTarget present = configurations.present(principal, request.target());
         Instance place = PathResolver.resolve(present.model(), request.path());
-        ArrayNode conflicts = Problem.places(failure.conflicts());
-        var conflict = (ObjectNode) conflicts.get(0);
-        past.seen(present, place, before -> isAmong(fingerprints.of(before, place), seen))
-                .ifPresent(before -> put("before", before, place, conflict));
-        put("now", present, place, conflict);
+        List<ApiPlaceDto> conflicts = new ArrayList<>(Problem.places(failure.conflicts()));
+        JsonNode before = past.seen(present, place, earlier -> isAmong(fingerprints.of(earlier, place), seen))
+                .map(earlier -> value(earlier, place))
+                .orElse(null);
+        conflicts.set(0, conflicts.getFirst().withBefore(before).withNow(value(present, place)));
         Problem problem = Problems.of(failure).as(412, "precondition-failed").with("conflicts", conflicts);
         tag(present, place.path()).ifPresent(tag -> problem.with("etag", tag));
         return new ProblemException(problem);
     }
 
-    private static void put(String name, VisibleTarget target, Instance place, ObjectNode json) {
-        target.find(place.path(), Content.CONFIG, false).stream()
+    private static @Nullable JsonNode value(VisibleTarget target, Instance place) {
+        return target.find(place.path(), Content.CONFIG, false).stream()
                 .findFirst()
-                .map(match -> new String(target.json(match, CONFIGURED), StandardCharsets.UTF_8))
-                .ifPresent(text -> json.putRawValue(name, new RawValue(text)));
+                .map(match -> raw(new String(target.json(match, CONFIGURED), StandardCharsets.UTF_8)))
+                .orElse(null);
     }
 
     /** The tag of a node as a change has left it, whatever has changed since; empty if it is gone, or the principal may not read it. */

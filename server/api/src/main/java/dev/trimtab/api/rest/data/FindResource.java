@@ -1,12 +1,18 @@
 package dev.trimtab.api.rest.data;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.word;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.contract.targets.ReferenceDto;
+import dev.trimtab.contract.targets.ReferencesDto;
+import dev.trimtab.contract.targets.SearchResultDto;
+import dev.trimtab.contract.targets.SearchResultsDto;
+import dev.trimtab.contract.targets.TargetReferenceDto;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
@@ -16,9 +22,8 @@ import dev.trimtab.queries.reference.ReferenceService;
 import dev.trimtab.queries.reference.References;
 import dev.trimtab.queries.search.SearchResult;
 import dev.trimtab.queries.search.SearchService;
-import io.javalin.http.Context;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Where something is used, {@code /api/v1/targets/{target}/references}, and where a text is, {@code /api/v1/search}. */
 public final class FindResource {
@@ -32,43 +37,31 @@ public final class FindResource {
         this.configurations = configurations;
     }
 
-    public void references(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Configurations.OF_ONE, "path");
-        TargetId target = ModelRequest.target(ctx.pathParam("target"));
-        VisibleTarget visible = configurations.one(query, principal, target);
+    public ReferencesDto references(Call<?> call) {
+        Query query = call.query();
+        VisibleTarget visible = configurations.one(query, call.principal(), call.target());
         References found = references.find(visible, query.path("path"));
-        ObjectNode body = Json.object();
-        ArrayNode list = body.putArray("references");
-        found.found()
-                .forEach(one ->
-                        list.addObject().put("path", one.path().toString()).put("value", one.value()));
+        List<TargetReferenceDto> others = new ArrayList<>();
         if (query.text("revision") == null) { // other targets have no such revision
             references
-                    .findElsewhere(visible, query.path("path"), configurations.all(query, principal))
-                    .forEach((other, leaves) -> leaves.forEach(one -> body.withArrayProperty("other-targets")
-                            .addObject()
-                            .put("target", other.value())
-                            .put("path", one.path().toString())
-                            .put("value", one.value())));
+                    .findElsewhere(visible, query.path("path"), configurations.all(query, call.principal()))
+                    .forEach((other, leaves) -> leaves.forEach(one -> others.add(
+                            new TargetReferenceDto(other.value(), one.path().toString(), one.value()))));
         }
-        boolean more = found.more() || body.path("other-targets").size() == Validator.VIOLATIONS_MAX;
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body.put("more", more)));
+        return new ReferencesDto(
+                each(found.found(), one -> new ReferenceDto(one.path().toString(), one.value())),
+                nullIfEmpty(others),
+                found.more() || others.size() == Validator.VIOLATIONS_MAX);
     }
 
-    public void search(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Configurations.OF_ALL, "q", "target", "limit");
-        String text = query.text("q");
+    public SearchResultsDto search(Call<?> call) {
+        Query query = call.query();
         int limit = (int) query.number("limit", 1, SearchService.LIMIT_MAX, LIMIT_DEFAULT);
-        SearchResult result = searches.search(targets(query, principal), text == null ? "" : text, limit);
-        ObjectNode body = Json.object();
-        ArrayNode list = body.putArray("results");
-        result.found()
-                .forEach(one -> list.addObject()
-                        .put("target", one.target().value())
-                        .put("path", one.path().toString())
-                        .put("match", one.kind().name().toLowerCase(Locale.ROOT))
-                        .put("text", one.text()));
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body.put("more", result.more())));
+        SearchResult result = searches.search(targets(query, call.principal()), query.text("q", ""), limit);
+        List<SearchResultDto> found = each(
+                result.found(),
+                one -> new SearchResultDto(one.target().value(), one.path().toString(), word(one.kind()), one.text()));
+        return new SearchResultsDto(found, result.more());
     }
 
     private List<VisibleTarget> targets(Query query, Principal principal) {

@@ -1,67 +1,48 @@
 package dev.trimtab.api.rest.data;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.node.Configurations;
-import dev.trimtab.api.rest.node.ModelRequest;
-import dev.trimtab.core.authz.Principal;
+import dev.trimtab.contract.targets.PickListDto;
+import dev.trimtab.contract.targets.PickSourceDto;
+import dev.trimtab.contract.targets.PickValueDto;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.pick.PickList;
 import dev.trimtab.queries.pick.PickService;
-import io.javalin.http.Context;
 
-/** Values that a leaf may get: {@code /api/v1/targets/{target}/pick-list?path=&prefix=&limit=}. */
-public final class PickResource {
+/** Values that a leaf may get: {@code /api/v1/targets/{target}/pick-list}. */
+public record PickResource(Configurations configurations, PickService picks) {
     private static final int LIMIT_DEFAULT = 100;
 
-    private final Configurations configurations;
-    private final PickService picks;
-
-    public PickResource(Configurations configurations, PickService picks) {
-        this.configurations = configurations;
-        this.picks = picks;
+    public PickListDto get(Call<?> call) {
+        TargetId target = call.target();
+        return in(
+                call,
+                configurations
+                        .find(call.query(), call.principal(), target)
+                        .orElseThrow(() -> Targets.notFound(target)));
     }
 
-    public void get(Context ctx, Principal principal) {
-        Query query = query(ctx);
-        TargetId target = ModelRequest.target(ctx.pathParam("target"));
-        answer(
-                ctx,
-                query,
-                principal,
-                configurations.find(query, principal, target).orElseThrow(() -> Targets.notFound(target)));
-    }
-
-    static Query query(Context ctx) {
-        return Query.of(ctx, Configurations.OF_ALL, "path", "prefix", "limit");
-    }
-
-    void answer(Context ctx, Query query, Principal principal, VisibleTarget visible) {
-        String prefix = query.text("prefix");
+    PickListDto in(Call<?> call, VisibleTarget visible) {
+        Query query = call.query();
         int limit = (int) query.number("limit", 1, PickService.LIMIT_MAX, LIMIT_DEFAULT);
         PickList list = picks.pick(
                 visible,
-                () -> configurations.all(query, principal),
+                () -> configurations.all(query, call.principal()),
                 query.path("path"),
-                prefix == null ? "" : prefix,
+                query.text("prefix", ""),
                 limit);
-        ObjectNode body = Json.object();
-        ArrayNode values = body.putArray("values");
-        list.values().forEach(value -> {
-            ObjectNode entry = values.addObject().put("value", value.value());
-            if (!value.text().isEmpty()) {
-                entry.put("text", value.text());
-            }
-        });
-        list.source()
-                .ifPresent(source -> body.putObject("source")
-                        .put("target", source.target())
-                        .put("path", source.leaves().toString()));
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body.put("more", list.more())));
+        return new PickListDto(
+                each(list.values(), value -> new PickValueDto(value.value(), nullIfEmpty(value.text()))),
+                list.more(),
+                list.source()
+                        .map(source -> new PickSourceDto(
+                                source.target(), source.leaves().toString()))
+                        .orElse(null));
     }
 }

@@ -1,6 +1,6 @@
 package dev.trimtab.api.rest.data;
 
-import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.transaction.TransactionRequest;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -16,7 +16,6 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changeset.ChangeSets;
-import io.javalin.http.Context;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,14 +37,14 @@ public record TriedSettings(TargetView system, boolean needsOthers) {
     }
 
     /** Reads the request, and fails as a commit of its changes of {@code system} would. Nothing is kept. */
-    public static TriedSettings of(
-            TransactionService transactions, ChangeSets changeSets, Context ctx, Query query, Principal principal) {
-        String id = query.text("change-set");
+    public static TriedSettings of(TransactionService transactions, ChangeSets changeSets, Call<?> call) {
+        Principal principal = call.principal();
+        String id = call.query().text("change-set");
         List<Operation> stored =
                 id == null ? List.of() : changeSets.require(principal, id).operations();
         List<Operation> operations = Stream.concat(
                         stored.stream(),
-                        TransactionRequest.operations(ctx.bodyAsBytes(), transactions::checkCount).stream())
+                        TransactionRequest.operations(call.ctx().bodyAsBytes(), transactions::checkCount).stream())
                 .filter(operation -> operation.target().equals(TargetId.SYSTEM))
                 .toList();
         return of(transactions, changeSets, principal, operations);

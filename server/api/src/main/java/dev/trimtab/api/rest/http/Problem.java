@@ -1,7 +1,9 @@
 package dev.trimtab.api.rest.http;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.contract.Wire;
+import dev.trimtab.contract.common.ApiPlaceDto;
+import dev.trimtab.contract.common.ApiViolationDto;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Violation;
 import java.time.Duration;
@@ -34,8 +36,8 @@ public record Problem(
         return this;
     }
 
-    public Problem with(String name, ArrayNode value) {
-        members.set(name, value);
+    public Problem with(String name, List<?> records) {
+        members.set(name, Wire.write(records));
         return this;
     }
 
@@ -63,27 +65,16 @@ public record Problem(
         return body.setAll(members);
     }
 
-    public static ArrayNode places(List<Failure.FailedPrecondition.Place> places) {
-        ArrayNode array = Json.array();
-        places.forEach(place -> array.addObject()
-                .put("target", place.target().value())
-                .put("path", place.path().toString()));
-        return array;
+    public static List<ApiPlaceDto> places(List<Failure.FailedPrecondition.Place> places) {
+        return Dtos.each(
+                places,
+                place -> new ApiPlaceDto(place.target().value(), place.path().toString()));
     }
 
-    public static ArrayNode violations(List<Violation> violations) {
-        ArrayNode array = Json.array();
-        for (Violation violation : violations) {
-            ObjectNode json =
-                    array.addObject().put("path", violation.path().toString()).put("rule", violation.rule());
-            if (violation.value() != null) {
-                json.put("value", violation.value());
-            }
-            json.put("message", violation.message());
-            if (violation.appTag() != null) {
-                json.put("error-app-tag", violation.appTag());
-            }
-        }
-        return array;
+    public static List<ApiViolationDto> violations(List<Violation> violations) {
+        return Dtos.each(
+                violations,
+                one -> new ApiViolationDto(
+                        null, null, one.path().toString(), one.rule(), one.value(), one.message(), one.appTag()));
     }
 }

@@ -6,16 +6,17 @@ import io.javalin.http.Context;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A request's query, of which every parameter is known, used once and well-formed. */
 public final class Query {
+    public static final Query NONE = new Query(Map.of());
+
     private final Map<String, List<String>> parameters;
 
     private Query(Map<String, List<String>> parameters) {
@@ -27,7 +28,7 @@ public final class Query {
      *
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} for a parameter that is not {@code allowed}
      */
-    public static Query of(Context ctx, Set<String> allowed) {
+    public static Query of(Context ctx, Collection<String> allowed) {
         Map<String, List<String>> parameters = ctx.queryParamMap();
         parameters.forEach((name, values) -> {
             if (!allowed.contains(name)) {
@@ -40,16 +41,18 @@ public final class Query {
         return new Query(parameters);
     }
 
-    /** The same where {@code further} parameters are known too. */
-    public static Query of(Context ctx, Set<String> allowed, String... further) {
-        Set<String> all = new HashSet<>(allowed);
-        Collections.addAll(all, further);
-        return of(ctx, all);
-    }
-
     public @Nullable String text(String name) {
         List<String> values = parameters.get(name);
         return values == null ? null : values.getFirst();
+    }
+
+    public String text(String name, String fallback) {
+        return Objects.requireNonNullElse(text(name), fallback);
+    }
+
+    /** A path in text form; the root if the parameter is not there. */
+    public Path pathOrRoot(String name) {
+        return text(name) == null ? Path.ROOT : path(name);
     }
 
     /** A path in text form; the parameter must be there. */

@@ -13,6 +13,8 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,12 +35,11 @@ public final class ResourceRoutes {
             HandlerType.values().stream().filter(HandlerType::isHttpMethod).toList();
 
     private final RoutesConfig routes;
-    private final Map<String, Set<HandlerType>> known;
+    private final Map<String, Map<HandlerType, Handler>> resources = new LinkedHashMap<>();
 
-    /** @param known is filled with the path of each resource and its methods, without those that all have */
-    public ResourceRoutes(RoutesConfig routes, Map<String, Set<HandlerType>> known) {
+    public ResourceRoutes(RoutesConfig routes) {
         this.routes = routes;
-        this.known = known;
+
         routes.before(ResourceRoutes::requireMethod);
     }
 
@@ -48,17 +49,20 @@ public final class ResourceRoutes {
         }
     }
 
-    public void get(String path, Handler handler) {
-        add(path, Map.of(GET, handler));
-    }
-
-    public void post(String path, Handler handler) {
-        add(path, Map.of(POST, handler));
-    }
-
-    /** A resource with its methods; HEAD comes with GET. A handler of OPTIONS answers all methods that are missing. */
+    /** Adds methods to a resource; HEAD comes with GET. A handler of OPTIONS answers all methods that are missing. */
     public void add(String path, Map<HandlerType, Handler> handlers) {
-        known.put(path, handlers.keySet());
+        resources.computeIfAbsent(path, _ -> new HashMap<>()).putAll(handlers);
+    }
+
+    /** Hands the resources to the server, where the first that fits a URL wins, and returns the methods of each. */
+    public Map<String, Set<HandlerType>> register() {
+        resources.forEach(this::register);
+        return resources.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, one -> one.getValue().keySet()));
+    }
+
+    private void register(String path, Map<HandlerType, Handler> handlers) {
         String allowed = allowed(method -> handlers.containsKey(HandlerType.findOrCreate(method)));
         Handler others = handlers.getOrDefault(OPTIONS, ctx -> allow(ctx, allowed));
         for (HandlerType method : KNOWN) {

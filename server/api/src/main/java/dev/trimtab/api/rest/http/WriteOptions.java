@@ -37,10 +37,6 @@ public record WriteOptions(
         return Stream.concat(PARAMETERS.stream(), Stream.of(others)).collect(Collectors.toUnmodifiableSet());
     }
 
-    public static WriteOptions of(Context ctx, RestSettings settings) {
-        return of(ctx, Query.of(ctx, PARAMETERS), settings);
-    }
-
     /**
      * Reads a request's options.
      *

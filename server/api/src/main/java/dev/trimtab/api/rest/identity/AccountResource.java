@@ -1,23 +1,32 @@
 package dev.trimtab.api.rest.identity;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.trimtab.api.rest.http.Dtos.each;
+
 import dev.trimtab.access.identity.AccessToken;
 import dev.trimtab.access.identity.Account;
 import dev.trimtab.access.identity.People;
 import dev.trimtab.access.policy.Bindings;
 import dev.trimtab.access.policy.RestoredBindings;
-import dev.trimtab.api.platform.Platform;
-import dev.trimtab.api.rest.http.Body;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.RequestAudit;
-import dev.trimtab.api.rest.http.Urls;
-import dev.trimtab.core.authz.Principal;
+import dev.trimtab.contract.identity.AccessTokenDto;
+import dev.trimtab.contract.identity.AccountChangesDto;
+import dev.trimtab.contract.identity.ChosenPasswordDto;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.identity.NewPasswordDto;
+import dev.trimtab.contract.identity.NewServiceAccountDto;
+import dev.trimtab.contract.identity.NewTokenDto;
+import dev.trimtab.contract.identity.NewUserDto;
+import dev.trimtab.contract.identity.ServiceAccountDto;
+import dev.trimtab.contract.identity.ServiceAccountListDto;
+import dev.trimtab.contract.identity.UserDto;
+import dev.trimtab.contract.identity.UserListDto;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
-import io.javalin.http.Context;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -27,164 +36,143 @@ public final class AccountResource {
     private static final int TOKEN_DAYS = 90;
 
     private final People people;
-    private final People.Kind kind;
     private final ChangeSets changeSets;
     private final ChangeRequests requests;
     private final Bindings bindings;
     private final RestoredBindings restored;
 
-    public AccountResource(Platform services, People.Kind kind) {
-        this.people = services.identities().people();
-        this.kind = kind;
-        this.changeSets = services.changeSets();
-        this.requests = services.changeRequests();
-        this.bindings = new Bindings(services.transactions(), services.reads());
-        this.restored = new RestoredBindings(services.store(), services.targets());
+    public AccountResource(Kernel kernel, People people, ChangeSets changeSets, ChangeRequests requests) {
+        this.people = people;
+        this.changeSets = changeSets;
+        this.requests = requests;
+        this.bindings = new Bindings(kernel.transactions(), kernel.reads());
+        this.restored = new RestoredBindings(kernel.store(), kernel.targets());
     }
 
-    public void list(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ObjectNode body = Json.object();
-        var all = body.putArray(kind == People.Kind.USER ? "users" : "serviceAccounts");
-        people.all(principal, kind).forEach(account -> all.add(json(account)));
-        answer(ctx, body);
+    public UserListDto users(Call<?> call) {
+        return new UserListDto(each(people.all(call.principal(), People.Kind.USER), AccountResource::asUser));
     }
 
-    public void get(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        answer(ctx, read(principal, name(ctx)));
+    public ServiceAccountListDto serviceAccounts(Call<?> call) {
+        return new ServiceAccountListDto(
+                each(people.all(call.principal(), People.Kind.SERVICE), AccountResource::asService));
     }
 
-    private ObjectNode read(Principal principal, String name) {
-        return json(people.require(principal, kind, name));
+    public UserDto user(Call<?> call) {
+        return asUser(people.require(call.principal(), People.Kind.USER, call.param("name")));
     }
 
-    public void patch(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        people.change(
-                principal, kind, name(ctx), changes(ctx, Body.of(ctx, Set.of("description", "groups", "disabled"))));
-        answer(ctx, read(principal, name(ctx)));
+    public ServiceAccountDto serviceAccount(Call<?> call) {
+        return asService(people.require(call.principal(), People.Kind.SERVICE, call.param("name")));
     }
 
-    public void delete(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
+    public UserDto changeUser(Call<AccountChangesDto> call) {
+        people.change(call.principal(), People.Kind.USER, call.param("name"), changes(call, call.body()));
+        return user(call);
+    }
+
+    public ServiceAccountDto changeServiceAccount(Call<AccountChangesDto> call) {
+        people.change(call.principal(), People.Kind.SERVICE, call.param("name"), changes(call, call.body()));
+        return serviceAccount(call);
+    }
+
+    public void remove(Call<?> call, People.Kind kind) {
+        String name = call.param("name");
         people.remove(
-                principal,
+                call.principal(),
                 kind,
-                name(ctx),
+                name,
                 removal -> bindings.commitWithout(
-                        name(ctx),
-                        principal,
-                        Stream.concat(removal.stream(), restored.removing(name(ctx)).stream())
+                        name,
+                        call.principal(),
+                        Stream.concat(removal.stream(), restored.removing(name).stream())
                                 .toList()));
-        requests.withdrawAll(request -> request.author().equals(name(ctx)));
-        changeSets.discardAll(name(ctx));
-        ctx.status(204);
+        requests.withdrawAll(request -> request.author().equals(name));
+        changeSets.discardAll(name);
     }
 
     /** A user without a password in the body gets a random one, which the answer has. */
-    public void createUser(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("name", "password", "description", "groups", "disabled", "inheritBindings"));
-        String name = newAccount(ctx, principal, body);
-        String password = people.addUser(principal, name, body.text("password"), changes(ctx, body));
-        restored.forget(name);
-        ObjectNode created = read(principal, name);
-        if (body.text("password").isEmpty()) {
-            created.put("password", password);
-        }
-        created(ctx, "/api/v1/users/" + Urls.encode(name), created);
+    public UserDto addUser(Call<NewUserDto> call) {
+        NewUserDto body = call.body();
+        checkNew(call, body.name(), body.inheritBindingsOr(false));
+        People.Changes changes =
+                changes(call, new AccountChangesDto(body.description(), body.groups(), body.disabled()));
+        String password = people.addUser(call.principal(), body.name(), Optional.ofNullable(body.password()), changes);
+        restored.forget(body.name());
+        UserDto user = asUser(people.require(call.principal(), People.Kind.USER, body.name()));
+        call.ctx().header("Location", IdentityApi.GET_USER.url(body.name()));
+        return user.withPassword(body.password() == null ? password : null);
     }
 
-    public void createServiceAccount(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("name", "description", "groups", "disabled", "inheritBindings"));
-        String name = newAccount(ctx, principal, body);
-        people.addServiceAccount(principal, name, changes(ctx, body));
-        restored.forget(name);
-        created(ctx, "/api/v1/service-accounts/" + Urls.encode(name), read(principal, name));
+    public ServiceAccountDto addServiceAccount(Call<NewServiceAccountDto> call) {
+        NewServiceAccountDto body = call.body();
+        checkNew(call, body.name(), body.inheritBindingsOr(false));
+        People.Changes changes =
+                changes(call, new AccountChangesDto(body.description(), body.groups(), body.disabled()));
+        people.addServiceAccount(call.principal(), body.name(), changes);
+        restored.forget(body.name());
+        call.ctx().header("Location", IdentityApi.GET_SERVICE_ACCOUNT.url(body.name()));
+        return asService(people.require(call.principal(), People.Kind.SERVICE, body.name()));
     }
 
-    public void setPassword(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("password"));
-        String password = people.setPassword(principal, name(ctx), body.text("password"));
-        ObjectNode answer = Json.object().put("name", name(ctx));
-        answer(ctx, body.text("password").isEmpty() ? answer.put("password", password) : answer);
+    public ChosenPasswordDto setPassword(Call<NewPasswordDto> call) {
+        Optional<String> given = Optional.ofNullable(call.body().password());
+        String password = people.setPassword(call.principal(), call.param("name"), given);
+        return new ChosenPasswordDto(call.param("name"), given.isEmpty() ? password : null);
     }
 
-    public void createToken(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("name", "days"));
-        var lifetime = Duration.ofDays(body.number("days").orElse(TOKEN_DAYS));
-        People.IssuedToken issued = people.addToken(principal, name(ctx), newName(ctx, body), lifetime);
-        String url = "/api/v1/service-accounts/" + Urls.encode(name(ctx)) + "/tokens/"
-                + Urls.encode(issued.token().name());
-        created(ctx, url, json(issued.token()).put("token", issued.text()));
+    public AccessTokenDto createToken(Call<NewTokenDto> call) {
+        NewTokenDto body = call.body();
+        RequestAudit.note(call.ctx(), body.name());
+        var lifetime = Duration.ofDays(body.daysOr(TOKEN_DAYS));
+        People.IssuedToken issued = people.addToken(call.principal(), call.param("name"), body.name(), lifetime);
+        call.ctx()
+                .header(
+                        "Location",
+                        IdentityApi.REVOKE_TOKEN.url(
+                                call.param("name"), issued.token().name()));
+        return dto(issued.token()).withToken(issued.text());
     }
 
-    public void revokeToken(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        people.revokeToken(principal, name(ctx), ctx.pathParam("token"));
-        ctx.status(204);
+    public void revokeToken(Call<?> call) {
+        people.revokeToken(call.principal(), call.param("name"), call.param("token"));
     }
 
-    private String newAccount(Context ctx, Principal principal, Body body) {
-        String name = newName(ctx, body);
-        people.requireAdministrator(principal);
-        if (body.truth("inheritBindings").orElse(false)) {
-            RequestAudit.note(ctx, "inherits restored bindings");
+    private void checkNew(Call<?> call, String name, boolean inheritsBindings) {
+        RequestAudit.note(call.ctx(), name);
+        people.requireAdministrator(call.principal());
+        if (inheritsBindings) {
+            RequestAudit.note(call.ctx(), "inherits restored bindings");
         } else {
             restored.refuseHeir(name);
         }
-        return name;
     }
 
-    private static String newName(Context ctx, Body body) {
-        String name = body.requiredText("name");
-        RequestAudit.note(ctx, name);
-        return name;
+    /** Accounts have no history, so only the audit log says who was given which groups. */
+    private static People.Changes changes(Call<?> call, AccountChangesDto body) {
+        Optional<Set<String>> groups = Optional.ofNullable(body.groups()).map(TreeSet::new);
+        Optional<Boolean> disabled = Optional.ofNullable(body.disabled());
+        disabled.ifPresent(is -> RequestAudit.note(call.ctx(), is ? "disabled" : "enabled"));
+        groups.ifPresent(
+                all -> RequestAudit.note(call.ctx(), all.isEmpty() ? "no groups" : "groups " + String.join(", ", all)));
+        return new People.Changes(Optional.ofNullable(body.description()), groups, disabled);
     }
 
-    /** Accounts have no history, so only the audit record says who was given which groups. */
-    private static People.Changes changes(Context ctx, Body body) {
-        var changes = new People.Changes(body.text("description"), body.texts("groups"), body.truth("disabled"));
-        changes.disabled().ifPresent(disabled -> RequestAudit.note(ctx, disabled ? "disabled" : "enabled"));
-        changes.groups()
-                .ifPresent(groups -> RequestAudit.note(
-                        ctx, groups.isEmpty() ? "no groups" : "groups " + String.join(", ", new TreeSet<>(groups))));
-        return changes;
+    private static UserDto asUser(Account account) {
+        return new UserDto(account.name(), account.description(), groups(account), account.disabled());
     }
 
-    private static String name(Context ctx) {
-        return ctx.pathParam("name");
+    private static ServiceAccountDto asService(Account account) {
+        List<AccessTokenDto> tokens = each(account.tokens(), AccountResource::dto);
+        return new ServiceAccountDto(
+                account.name(), account.description(), groups(account), account.disabled(), tokens);
     }
 
-    private static ObjectNode json(Account account) {
-        ObjectNode json = Json.object().put("name", account.name()).put("description", account.description());
-        var groups = json.putArray("groups");
-        account.groups().stream().sorted().forEach(groups::add);
-        json.put("disabled", account.disabled());
-        if (account.isService()) {
-            var tokens = json.putArray("tokens");
-            account.tokens().forEach(token -> tokens.add(json(token)));
-        }
-        return json;
+    private static List<String> groups(Account account) {
+        return account.groups().stream().sorted().toList();
     }
 
-    private static ObjectNode json(AccessToken token) {
-        return Json.object()
-                .put("name", token.name())
-                .put("created", token.created().toString())
-                .put("expires", token.expires().toString());
-    }
-
-    private static void created(Context ctx, String url, ObjectNode body) {
-        ctx.status(201).header("Location", url);
-        answer(ctx, body);
-    }
-
-    private static void answer(Context ctx, ObjectNode body) {
-        ctx.contentType(Media.JSON.type()).header("Cache-Control", "no-store").result(Json.bytes(body));
+    private static AccessTokenDto dto(AccessToken token) {
+        return new AccessTokenDto(token.name(), token.created(), token.expires());
     }
 }

@@ -1,50 +1,49 @@
 package dev.trimtab.api.rest.identity;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.audit.AuditLog;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.core.authz.Principal;
+import dev.trimtab.contract.Wire;
+import dev.trimtab.contract.identity.AuditGapDto;
+import dev.trimtab.contract.identity.AuditPageDto;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.audit.AuditQuery;
-import io.javalin.http.Context;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Who did what: {@code /api/v1/audit}. */
 public record AuditResource(AuditLog audit) {
     private static final int LIMIT_DEFAULT = 50;
 
     /** The newest first; {@code next} is the value of {@code before} that gives the next page, and is absent on the last. */
-    public void list(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("limit", "before", "user", "action", "outcome", "text", "since", "until"));
+    public JsonNode list(Call<?> call) {
+        Query query = call.query();
         AuditLog.Page page = audit.page(
-                principal,
+                call.principal(),
                 new AuditQuery(
                         query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE),
                         (int) query.number("limit", 1, AuditQuery.LIMIT_MAX, LIMIT_DEFAULT),
-                        Objects.requireNonNullElse(query.text("user"), ""),
+                        query.text("user", ""),
                         word(query, "action", AuditEvent.Action.values()),
                         word(query, "outcome", AuditEvent.Outcome.values()),
-                        Objects.requireNonNullElse(query.text("text"), ""),
+                        query.text("text", ""),
                         query.time("since", Instant.MIN),
                         query.time("until", Instant.MAX)));
-        ObjectNode body = Json.object();
-        body.putArray("events").addAll(page.events());
-        page.next().ifPresent(next -> body.put("next", next));
-        if (!page.unreachable().isEmpty()) {
-            page.unreachable().forEach(body.putArray("unreachable")::add);
-        }
-        page.missing()
-                .forEach(gap -> body.withArray("missing")
-                        .addObject()
-                        .put("node", gap.node())
-                        .put("since", gap.since().toString())
-                        .put("until", gap.until().toString()));
-        SessionResource.answer(ctx, body);
+        var answer = new AuditPageDto(
+                List.of(),
+                nullIfZero(page.next().orElse(0)),
+                nullIfEmpty(page.unreachable()),
+                nullIfEmpty(each(page.missing(), gap -> new AuditGapDto(gap.node(), gap.since(), gap.until()))));
+        return answer.toJson()
+                .set("events", Wire.write(page.events())); // as they are stored, since their hashes cover them
     }
 
     private static <E extends Enum<E>> Optional<E> word(Query query, String name, E[] known) {

@@ -1,12 +1,19 @@
 package dev.trimtab.api.rest.identity;
 
+import static dev.trimtab.api.rest.http.Dtos.nullIfFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.identity.Authenticator;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.oidc.SignIns;
-import dev.trimtab.api.rest.http.Body;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.contract.identity.DeviceLoginDto;
+import dev.trimtab.contract.identity.DeviceTokenPendingDto;
+import dev.trimtab.contract.identity.DeviceTokenRequestDto;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.identity.LoginWaysDto;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -14,7 +21,6 @@ import io.javalin.http.Context;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * get a session of the server.
  */
 public final class ProviderResource {
-    private static final String CALLBACK = "/api/v1/oidc/callback";
+    private static final String CALLBACK = IdentityApi.RETURN_FROM_PROVIDER.path();
     private static final String LOGIN_PAGE = "/portal/login";
     /** Ties a sign-in to the browser that began it. */
     private static final String COOKIE = "trimtab-sign-in";
@@ -55,16 +61,15 @@ public final class ProviderResource {
         return URI.create(server + path);
     }
 
-    /** {@code GET /api/v1/login}: how one can log in. */
-    public void ways(Context ctx) {
-        Query.of(ctx, Set.of());
-        SessionResource.answer(ctx, Json.object().put("password", true).put("provider", signIns.isPresent()));
+    public LoginWaysDto ways() {
+        return new LoginWaysDto(true, signIns.isPresent());
     }
 
     /** {@code GET /api/v1/oidc/login?to=PAGE}: sends the browser to the provider. */
-    public void begin(Context ctx) {
-        @Nullable String page = Query.of(ctx, Set.of("to")).text("to");
-        SignIns.Beginning beginning = signIns().begin(here(ctx, CALLBACK), portal(page == null ? "/" : page));
+    public void begin(Call<?> call) {
+        Context ctx = call.ctx();
+        SignIns.Beginning beginning =
+                signIns().begin(here(ctx, CALLBACK), portal(call.query().text("to", "/")));
         setCookie(ctx, beginning.kept(), beginning.patience());
         ctx.header("Cache-Control", "no-store").redirect(beginning.provider().toString());
     }
@@ -107,31 +112,29 @@ public final class ProviderResource {
     }
 
     /** {@code POST /api/v1/oidc/device}: what a person has to do on a device with a browser. */
-    public void device(Context ctx) {
-        Query.of(ctx, Set.of());
-        SignIns.Device device = signIns().beginOnOtherDevice(ctx.ip());
-        ObjectNode body = Json.object()
-                .put("address", device.address().toString())
-                .put("complete-address", device.complete().toString())
-                .put("code", device.code())
-                .put("request", device.request())
-                .put("interval", device.interval().toSeconds())
-                .put("lifetime", device.lifetime().toSeconds());
-        SessionResource.answer(ctx, body);
+    public DeviceLoginDto device(Call<?> call) {
+        SignIns.Device device = signIns().beginOnOtherDevice(call.ctx().ip());
+        return new DeviceLoginDto(
+                device.address().toString(),
+                device.complete().toString(),
+                device.code(),
+                device.request(),
+                (int) device.interval().toSeconds(),
+                (int) device.lifetime().toSeconds());
     }
 
     /** {@code POST /api/v1/oidc/token}: the token of who has confirmed there; 202 for who has not yet. */
-    public void token(Context ctx) {
-        Query.of(ctx, Set.of());
+    public JsonNode token(Call<DeviceTokenRequestDto> call) {
+        Context ctx = call.ctx();
         SignIns known = signIns();
-        String request = Body.of(ctx, Set.of("request")).requiredText("request");
+        String request = call.body().request();
         if (request.isBlank()) {
             throw Json.malformed("'request' in the body is empty");
         }
         SignIns.Poll poll = known.finishOnOtherDevice(request, ctx.ip());
-        ObjectNode body = poll.session().map(token -> loggedIn(ctx, token)).orElseGet(Json::object);
         ctx.status(poll.session().isPresent() ? 200 : 202);
-        SessionResource.answer(ctx, poll.slowDown() ? body.put("slow-down", true) : body);
+        ObjectNode body = poll.session().map(token -> loggedIn(ctx, token)).orElseGet(Json::object);
+        return body.setAll(new DeviceTokenPendingDto(nullIfFalse(poll.slowDown())).toJson());
     }
 
     private ObjectNode loggedIn(Context ctx, String session) {

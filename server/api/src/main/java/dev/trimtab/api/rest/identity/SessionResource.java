@@ -3,23 +3,22 @@ package dev.trimtab.api.rest.identity;
 import static io.javalin.http.HandlerType.GET;
 import static io.javalin.http.HandlerType.HEAD;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.identity.Authenticator;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identities;
 import dev.trimtab.access.identity.People;
 import dev.trimtab.access.identity.Sessions;
 import dev.trimtab.access.identity.Tokens;
-import dev.trimtab.api.rest.http.Body;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ForPrincipal;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Origins;
-import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.http.RequestLimits;
 import dev.trimtab.api.rest.http.TagList;
+import dev.trimtab.contract.identity.LoginDto;
+import dev.trimtab.contract.identity.LogoutDto;
+import dev.trimtab.contract.identity.MeDto;
+import dev.trimtab.contract.identity.PasswordChangeDto;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.audit.Audit;
@@ -31,9 +30,8 @@ import io.javalin.http.Handler;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Says who sends a request, and gives a token to those who prove it with a password. Programs send the token with each request;
@@ -125,41 +123,38 @@ public final class SessionResource {
      * {@code POST /api/v1/login}: a name and a password, as HTTP's Basic has them, for a token; with {@code ?cookie=true} the token is
      * in a cookie and nowhere else.
      */
-    public void login(Context ctx) {
-        Query query = Query.of(ctx, Set.of("cookie"));
-        boolean cookie = query.truth("cookie", false);
+    public LoginDto login(Call<?> call) {
+        Context ctx = call.ctx();
+        boolean cookie = call.query().truth("cookie", false);
         if (!(credentials(ctx) instanceof Credentials.Basic basic)) {
             throw new Failure.Unauthenticated("a login needs a name and a password as Basic authorization")
                     .asException();
         }
-        answerWithToken(ctx, basic, cookie);
+        return issueToken(ctx, basic, cookie);
     }
 
-    private void answerWithToken(Context ctx, Credentials.Basic basic, boolean cookie) {
+    private LoginDto issueToken(Context ctx, Credentials.Basic basic, boolean cookie) {
         Tokens.Issued issued = authenticator.logIn(
                 basic.user(), origin(ctx), () -> sessions.login(basic, origin(ctx)), Tokens.Issued::token);
-        ObjectNode body = Json.object();
-        if (cookie) {
-            setCookie(ctx, issued.token(), Duration.between(Instant.now(), issued.expires()));
-            body.put("name", basic.user());
-        } else {
-            body.put("token", issued.token()).put("type", "Bearer");
+        if (!cookie) {
+            return new LoginDto(issued.expires()).withToken(issued.token()).withType("Bearer");
         }
-        answer(ctx, body.put("expires", issued.expires().toString()));
+        setCookie(ctx, issued.token(), Duration.between(Instant.now(), issued.expires()));
+        return new LoginDto(issued.expires()).withName(basic.user());
     }
 
     /**
      * {@code POST /api/v1/logout}: ends the token that the request has, if it has one that is good. For a session of the identity
      * provider the answer is the page that ends it there, too.
      */
-    public void logout(Context ctx) {
-        Query.of(ctx, Set.of());
+    public void logout(Call<?> call) {
+        Context ctx = call.ctx();
         origins.requireOwn(ctx);
         setCookie(ctx, "", Duration.ZERO); // first: the browser forgets it also when the token cannot be ended
         if (credentials(ctx) instanceof Credentials.Bearer token) {
             Optional<URI> page = provider.end(ctx, token.token());
             if (page.isPresent()) {
-                answer(ctx, Json.object().put("continue", page.get().toString()));
+                call.answer(new LogoutDto(page.get().toString()));
                 return;
             }
             try {
@@ -177,30 +172,20 @@ public final class SessionResource {
      * {@code PUT /api/v1/me/password}: another password for the sender, which ends all its logins. The answer is that of a new login: in
      * the cookie for whoever came with one.
      */
-    public void changePassword(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("current", "password"));
-        String next = body.requiredText("password");
-        people.setOwnPassword(principal, body.requiredText("current"), next);
-        boolean cookie = ctx.header("Authorization") == null;
-        answerWithToken(ctx, new Credentials.Basic(principal.subject(), next), cookie);
+    public LoginDto changePassword(Call<PasswordChangeDto> call) {
+        PasswordChangeDto body = call.body();
+        people.setOwnPassword(call.principal(), body.current(), body.password());
+        boolean cookie = call.ctx().header("Authorization") == null;
+        return issueToken(call.ctx(), new Credentials.Basic(call.principal().subject(), body.password()), cookie);
     }
 
     /** {@code GET /api/v1/me}: who the sender is, and until when it is known. */
-    public void me(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ObjectNode body = Json.object().put("name", principal.subject());
-        ArrayNode groups = body.putArray("groups");
-        new TreeSet<>(principal.groups()).forEach(groups::add);
-        authenticator
-                .identify(credentials(ctx), origin(ctx))
-                .expires()
-                .ifPresent(expires -> body.put("expires", expires.toString()));
-        answer(ctx, body);
-    }
-
-    public static void answer(Context ctx, ObjectNode body) {
-        ctx.header("Cache-Control", "no-store").contentType(Media.JSON.type()).result(Json.bytes(body));
+    public MeDto me(Call<?> call) {
+        Optional<Instant> expires = authenticator
+                .identify(credentials(call.ctx()), origin(call.ctx()))
+                .expires();
+        List<String> groups = call.principal().groups().stream().sorted().toList();
+        return new MeDto(call.principal().subject(), groups, expires.orElse(null));
     }
 
     private void setCookie(Context ctx, String token, Duration age) {

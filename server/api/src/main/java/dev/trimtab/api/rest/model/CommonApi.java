@@ -1,38 +1,75 @@
 package dev.trimtab.api.rest.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.apigen.SharedComponents;
-import dev.trimtab.document.DocumentReader;
-import dev.trimtab.document.Encodings;
+import dev.trimtab.contract.Endpoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
-/** The OpenAPI document of what all models share. People write it in {@code api-v1.yaml}; it is served as JSON. */
+/** The OpenAPI document of what all models share, merged from the fragments whose endpoints this server has. */
 public final class CommonApi {
     public static final String URL = "/openapi/api/v1.json";
 
-    private static final byte[] DOCUMENT = read();
+    private static final ObjectMapper JSON = new ObjectMapper();
 
-    private CommonApi() {}
+    private final Set<String> fragments = new LinkedHashSet<>(List.of("common"));
+    private final Set<String> bound = new HashSet<>();
+    private volatile byte[] text = {};
 
-    public static byte[] document() {
-        return DOCUMENT.clone();
+    /** Notes that an endpoint has a handler. */
+    public void add(Endpoint<?, ?> endpoint) {
+        fragments.add(endpoint.fragment());
+        if (!bound.add(endpoint.id())) {
+            throw new IllegalStateException("the operation " + endpoint.id() + " has two handlers");
+        }
     }
 
-    private static byte[] read() {
-        try (InputStream in =
-                Objects.requireNonNull(CommonApi.class.getResourceAsStream("/dev/trimtab/api/rest/api-v1.yaml"))) {
-            var document = (ObjectNode) DocumentReader.DEFAULT
-                    .one(Encodings.decode(in.readAllBytes()))
-                    .json();
-            document.remove("x-responses"); // parts that the operations have taken in
+    /**
+     * Merges the fragments, once all handlers are bound.
+     *
+     * @throws IllegalStateException if one of their operations has no handler
+     */
+    public void complete() {
+        try {
+            ObjectNode document = JSON.createObjectNode();
+            for (String fragment : fragments) {
+                try (InputStream in = Endpoint.class.getResourceAsStream(fragment + ".json")) {
+                    merge(JSON.readTree(Objects.requireNonNull(in, fragment)), document);
+                }
+            }
+            List<String> unbound = document.path("paths").findValuesAsText("operationId").stream()
+                    .filter(id -> !bound.contains(id))
+                    .toList();
+            if (!unbound.isEmpty()) {
+                throw new IllegalStateException("these operations have no handler: " + unbound);
+            }
             SharedComponents.addTo(document);
-            return new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(document);
+            text = JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(document);
         } catch (IOException e) {
-            throw new UncheckedIOException("api-v1.yaml cannot be read", e);
+            throw new UncheckedIOException("a fragment of the API cannot be read", e);
         }
+    }
+
+    private static void merge(JsonNode fragment, ObjectNode document) {
+        fragment.forEachEntry((name, value) -> {
+            switch (document.path(name)) {
+                case ObjectNode present -> merge(value, present);
+                case ArrayNode present -> value.forEach(present::add);
+                default -> document.set(name, value);
+            }
+        });
+    }
+
+    byte[] text() {
+        return text.clone();
     }
 }

@@ -1,16 +1,22 @@
 package dev.trimtab.api.rest.model;
 
+import static dev.trimtab.api.rest.http.Dtos.each;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.call.Body;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Problems;
-import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.contract.Member;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.transactions.MigrationDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
@@ -21,11 +27,9 @@ import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
-import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Gives targets another version of their model, and migrates their configurations: POST of {@code /api/v1/migrations}.
@@ -34,90 +38,81 @@ import java.util.Set;
  * on its own, so that one that cannot be migrated hides nothing of the others; {@code {"version", "model"}} then means every target
  * of the model that has another version.
  */
-public final class MigrationResource {
-    private static final Set<String> MEMBERS = Set.of("version", "targets", "model");
-
-    private final ReadService reads;
-    private final Changes changes;
-    private final RestSettings settings;
-
-    public MigrationResource(ReadService reads, Changes changes, RestSettings settings) {
-        this.reads = reads;
-        this.changes = changes;
-        this.settings = settings;
-    }
+public record MigrationResource(ReadService reads, Changes changes) {
 
     private record Wanted(String version, List<TargetId> targets) {}
 
-    public void post(Context ctx, Principal principal) {
-        WriteOptions options = WriteOptions.of(ctx, settings);
-        Wanted wanted = wanted(Json.read(ctx.bodyAsBytes()), principal, options.dryRun());
+    public void post(Call<?> call) {
+        Principal principal = call.principal();
+        WriteOptions options = changes.options(call);
+        Wanted wanted = wanted(body(call), principal, options.dryRun());
         if (options.dryRun()) {
-            preview(ctx, principal, wanted, options);
+            call.answer(preview(call, wanted, options));
         } else {
             List<Operation> operations = wanted.targets().stream()
                     .map(target -> TargetOperations.migrate(target, wanted.version()))
                     .toList();
-            changes.answer(ctx, principal, commit(principal, operations, options), options, 200);
+            changes.answer(call.ctx(), principal, commit(principal, operations, options), options, 200);
         }
     }
 
-    private void preview(Context ctx, Principal principal, Wanted wanted, WriteOptions options) {
+    private JsonNode preview(Call<?> call, Wanted wanted, WriteOptions options) {
         ArrayNode list = Json.array();
         for (TargetId target : wanted.targets()) {
             ObjectNode entry = list.addObject().put("target", target.value());
             try {
-                CommitResult result =
-                        commit(principal, List.of(TargetOperations.migrate(target, wanted.version())), options);
-                TargetChange change = result.targets().get(target);
+                var operations = List.of(TargetOperations.migrate(target, wanted.version()));
+                TargetChange change =
+                        commit(call.principal(), operations, options).targets().get(target);
                 if (change != null) {
-                    entry.put("revision", change.revision().value());
-                    TransactionJson.change(change, entry);
+                    entry.setAll(TransactionJson.change(target, change)
+                            .withRevision(change.revision().value())
+                            .toJson());
                 }
             } catch (FailureException e) {
-                entry.set("problem", Problems.of(e.failure()).body(ctx.path()));
+                entry.set("problem", Problems.of(e.failure()).body(call.ctx().path()));
             }
         }
-        ObjectNode body = Json.object().put("changed", list.findValue("migrated") != null);
-        body.set("targets", list);
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
+        return new ApiChangeDto(list.findValue("migrated") != null, List.of())
+                .toJson()
+                .set("targets", list);
     }
 
     private CommitResult commit(Principal principal, List<Operation> operations, WriteOptions options) {
         return changes.commit(new Changes.Request(principal, operations, Map.of(), options));
     }
 
-    private Wanted wanted(JsonNode body, Principal principal, boolean dryRun) {
+    private static MigrationDto body(Call<?> call) {
+        JsonNode body = Json.read(call.ctx().bodyAsBytes());
+        List<String> known = each(TransactionsApi.MIGRATE_TARGETS.members(), Member::name);
         body.fieldNames().forEachRemaining(name -> {
-            if (!MEMBERS.contains(name)) {
-                throw Json.malformed("the body has a member '" + name + "'; it takes " + MEMBERS);
+            if (!known.contains(name)) {
+                throw Json.malformed("the body has a member '" + name + "'; it takes " + known);
             }
         });
-        String version = text(body, "version");
-        if (body.has("targets") == body.has("model")) {
+        if (!body.path("version").isTextual()) {
+            throw Json.malformed("the body needs the text member 'version'");
+        }
+        return Body.read(call.ctx().bodyAsBytes(), TransactionsApi.MIGRATE_TARGETS);
+    }
+
+    private Wanted wanted(MigrationDto body, Principal principal, boolean dryRun) {
+        if ((body.targets() == null) == (body.model() == null)) {
             throw Json.malformed("the body names either targets or, for a dry run, their model");
         }
-        if (body.has("targets")) {
-            return new Wanted(version, named(body.path("targets"), principal));
+        if (body.targets() != null) {
+            return new Wanted(body.version(), named(body.targets(), principal));
         }
         if (!dryRun) {
             throw Json.malformed("all targets of a model are for a dry run; name the targets to migrate");
         }
-        return new Wanted(version, others(ModelEntryResource.id(text(body, "model"), version), principal));
+        return new Wanted(body.version(), others(ModelEntryResource.id(body.modelOr(""), body.version()), principal));
     }
 
-    private static String text(JsonNode body, String name) {
-        String text = body.path(name).textValue();
-        if (text == null) {
-            throw Json.malformed("the body needs the text member '" + name + "'");
-        }
-        return text;
-    }
-
-    private List<TargetId> named(JsonNode list, Principal principal) {
+    private List<TargetId> named(List<String> names, Principal principal) {
         List<TargetId> targets = new ArrayList<>();
-        for (JsonNode name : list) {
-            TargetId target = ModelRequest.target(String.valueOf(name.textValue()));
+        for (String name : names) {
+            TargetId target = ModelRequest.target(name);
             reads.read(principal, Action.READ, target); // what is not there, or hidden, is not found
             targets.add(target);
         }

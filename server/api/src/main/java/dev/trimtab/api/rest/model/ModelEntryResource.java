@@ -1,14 +1,15 @@
 package dev.trimtab.api.rest.model;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.data.ModelWrites;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.TagList;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
-import dev.trimtab.core.authz.Principal;
+import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.Models;
@@ -19,7 +20,6 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import io.javalin.http.Context;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 
@@ -29,19 +29,10 @@ import java.util.Map;
  * <p>The body of a PUT is the model's entry in the configuration of the target {@code system}: {@code {"title", "source":
  * [{"file-name", "text", "implemented"}], ...}}; the change is one of that target.
  */
-public final class ModelEntryResource {
-    private final Models models;
-    private final Changes changes;
-    private final RestSettings settings;
-
-    public ModelEntryResource(Models models, Changes changes, RestSettings settings) {
-        this.models = models;
-        this.changes = changes;
-        this.settings = settings;
-    }
-
-    public void put(Context ctx, Principal principal) {
-        ModelId id = id(ctx);
+public record ModelEntryResource(Models models, Changes changes) {
+    public void put(Call<?> call) {
+        Context ctx = call.ctx();
+        ModelId id = id(call);
         Path path = ModelOperations.path(id);
         TagList.refuseTags(ctx);
         if (ctx.header(TagList.IF_MATCH) != null && models.find(id).isEmpty()) {
@@ -52,31 +43,28 @@ public final class ModelEntryResource {
         Operation operation = "*".equals(ctx.header("If-None-Match"))
                 ? new Operation.Create(TargetId.SYSTEM, path, body)
                 : new Operation.Replace(TargetId.SYSTEM, path, body);
-        change(ctx, principal, operation);
-        models.findLoaded(id).ifPresent(served -> addWarnings(ctx, served.warnings()));
+        ApiChangeDto answer = change(call, operation);
+        Changes.send(
+                ctx,
+                answer.withWarnings(models.findLoaded(id)
+                        .map(served -> nullIfEmpty(served.warnings()))
+                        .orElse(null)));
     }
 
-    private static void addWarnings(Context ctx, List<String> warnings) {
-        if (!warnings.isEmpty()) {
-            var answer = (ObjectNode) Json.read(String.valueOf(ctx.result()).getBytes(StandardCharsets.UTF_8));
-            warnings.forEach(answer.putArray("warnings")::add);
-            ctx.result(Json.bytes(answer));
-        }
+    public void delete(Call<?> call) {
+        Changes.send(call.ctx(), change(call, ModelOperations.remove(models, id(call))));
     }
 
-    public void delete(Context ctx, Principal principal) {
-        change(ctx, principal, ModelOperations.remove(models, id(ctx)));
-    }
-
-    private void change(Context ctx, Principal principal, Operation operation) {
-        WriteOptions options = WriteOptions.of(ctx, settings);
-        CommitResult result = changes.commit(new Changes.Request(principal, List.of(operation), Map.of(), options));
+    private ApiChangeDto change(Call<?> call, Operation operation) {
+        WriteOptions options = changes.options(call);
+        CommitResult result =
+                changes.commit(new Changes.Request(call.principal(), List.of(operation), Map.of(), options));
         boolean isNew = !options.dryRun() && ModelWrites.isNew(result.targets().get(TargetId.SYSTEM), operation.path());
-        changes.answer(ctx, principal, result, options, isNew ? 201 : 200);
+        return changes.outcome(call.ctx(), call.principal(), result, options, isNew ? 201 : 200, options.dryRun());
     }
 
-    private static ModelId id(Context ctx) {
-        return id(ctx.pathParam("model"), ctx.pathParam("version"));
+    private static ModelId id(Call<?> call) {
+        return id(call.param("model"), call.param("version"));
     }
 
     /** @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} for what no model is called */

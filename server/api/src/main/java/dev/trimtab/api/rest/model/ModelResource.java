@@ -1,13 +1,20 @@
 package dev.trimtab.api.rest.model;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.raw;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.node.SystemState;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.apigen.FormSchema;
+import dev.trimtab.contract.models.FoundNodesDto;
+import dev.trimtab.contract.models.ModelDto;
+import dev.trimtab.contract.models.ModelListDto;
+import dev.trimtab.contract.models.ModelModuleDto;
+import dev.trimtab.contract.models.ModelsApi;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.catalog.ModelOperations;
 import dev.trimtab.engine.failure.Failure;
@@ -18,92 +25,68 @@ import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.YangSource;
-import io.javalin.http.Context;
-import java.util.Set;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The models that are loaded, and their YANG: {@code /api/v1/models}. Whoever is known may read them: they hold no configuration. */
-public final class ModelResource {
+public record ModelResource(Models models, ReadService reads, Hints hints) {
     private static final String YANG = "application/yang;charset=utf-8";
 
-    private final Models models;
-    private final SystemState state;
-    private final Hints hints;
-
-    public ModelResource(Models models, SystemState state, Hints hints) {
-        this.models = models;
-        this.state = state;
-        this.hints = hints;
+    public ModelListDto list(Call<?> call) {
+        return new ModelListDto(
+                each(models.all(), served -> dto(served.model(), call.principal())),
+                nullIfEmpty(models.loading().stream()
+                        .map(ModelId::toString)
+                        .sorted()
+                        .toList()));
     }
 
-    public void list(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ObjectNode body = Json.object();
-        ArrayNode list = body.putArray("models");
-        for (ServedModel served : models.all()) {
-            list.add(json(served.model(), principal));
-        }
-        models.loading().stream()
-                .map(ModelId::toString)
-                .sorted()
-                .forEach(id -> body.withArrayProperty("loading").add(id));
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
+    public ModelDto get(Call<?> call) {
+        return dto(model(call), call.principal());
     }
 
-    public void get(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(json(model(ctx), principal)));
-    }
-
-    /** With what the server knows of the model's code, where the caller may see that. */
-    private ObjectNode json(LoadedModel model, Principal principal) {
+    /** With the state of the model's code, where the caller may see that. */
+    private ModelDto dto(LoadedModel model, Principal principal) {
         ModelId id = model.id();
-        ObjectNode json = Json.object()
-                .put("name", id.name())
-                .put("version", id.version())
-                .put("title", model.title())
-                .put("openapi", ApiDocuments.url(id));
-        ArrayNode modules = json.putArray("modules");
-        model.modules()
-                .forEach(module -> modules.addObject()
-                        .put("name", module.name())
-                        .put("revision", module.revision())
-                        .put("namespace", module.namespace())
-                        .put("yang", "/api/v1/models/" + id.name() + "/" + id.version() + "/yang/" + module.name()));
-        state.add(principal, ModelOperations.path(id), json);
-        return json;
+        List<ModelModuleDto> modules = each(
+                model.modules(),
+                one -> new ModelModuleDto(
+                        one.name(),
+                        one.revision(),
+                        one.namespace(),
+                        ModelsApi.GET_YANG.url(id.name(), id.version(), one.name())));
+        JsonNode state = raw(reads.observed(principal, ModelOperations.path(id)).orElse(null));
+        return new ModelDto(id.name(), id.version(), model.title(), ApiDocuments.url(id), modules, state);
     }
 
     /** The JSON schema of the node that {@code path} names, for programs that draw forms; without a path that of the root. */
-    public void schema(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("path"));
-        Path path = query.text("path") == null ? Path.ROOT : query.path("path");
-        LoadedModel model = model(ctx);
+    public JsonNode schema(Call<?> call) {
+        Path path = call.query().pathOrRoot("path");
+        LoadedModel model = model(call);
         ObjectNode schema = SchemaAction.at(model.root(), path)
                 .map(action -> FormSchema.whole(model, action.input()))
                 .orElseGet(() -> FormSchema.of(model, PathResolver.schemaNode(model, path)));
         hints.addTo(schema, model);
         UsedOnce.addTo(schema, model);
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(schema));
+        return schema;
     }
 
     /** Finds nodes by the words in their paths. */
-    public void nodes(Context ctx, Principal principal) {
-        var search = NodeSearch.of(Query.of(ctx, Set.of("q", "kind", "limit")));
-        LoadedModel model = model(ctx);
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(search.in(model, hints.of(model))));
+    public FoundNodesDto nodes(Call<?> call) {
+        var search = NodeSearch.of(call.query());
+        LoadedModel model = model(call);
+        return search.in(model, hints.of(model));
     }
 
     /** The text of one module or submodule, named with or without its revision. */
-    public void yang(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        String name = ctx.pathParam("module");
-        String text = model(ctx).description().sources().stream()
+    public void yang(Call<?> call) {
+        String name = call.param("module");
+        String text = model(call).description().sources().stream()
                 .filter(source -> isCalled(source, name))
                 .map(YangSource::text)
                 .findFirst()
                 .orElseThrow(() -> new Failure.NotFound("the model has no module '" + name + "'").asException());
-        ctx.contentType(YANG).result(text);
+        call.ctx().contentType(YANG).result(text);
     }
 
     private static boolean isCalled(YangSource source, String name) {
@@ -111,9 +94,9 @@ public final class ModelResource {
         return file.equals(name + ".yang") || file.startsWith(name + "@");
     }
 
-    private LoadedModel model(Context ctx) {
-        String name = ctx.pathParam("model");
-        String version = ctx.pathParam("version");
+    private LoadedModel model(Call<?> call) {
+        String name = call.param("model");
+        String version = call.param("version");
         Stream<ServedModel> loading = models.loading().stream()
                 .filter(id -> id.name().equals(name) && id.version().equals(version))
                 .map(models::require);

@@ -1,18 +1,21 @@
 package dev.trimtab.api.rest.model;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import static dev.trimtab.api.rest.http.Dtos.each;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.contract.models.FoundNodeDto;
+import dev.trimtab.contract.models.FoundNodesDto;
 import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.LeafType;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -34,12 +37,12 @@ record NodeSearch(List<String> words, Predicate<SchemaNode> kind, int limit) {
             "leaf", node -> node.kind() == SchemaNode.Kind.LEAF && !node.isSecret());
 
     static NodeSearch of(Query query) {
-        String text = Objects.requireNonNullElse(query.text("q"), "");
+        String text = query.text("q", "");
         List<String> words = List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s+", -1));
         if (text.length() > TEXT_MAX || words.size() > WORDS_MAX) {
             throw Json.malformed("q has at most " + TEXT_MAX + " characters and " + WORDS_MAX + " words");
         }
-        Predicate<SchemaNode> kind = KINDS.get(Objects.requireNonNullElse(query.text("kind"), "configuration"));
+        Predicate<SchemaNode> kind = KINDS.get(query.text("kind", "configuration"));
         if (kind == null) {
             throw Json.malformed("kind must be one of " + new TreeSet<>(KINDS.keySet()));
         }
@@ -54,37 +57,34 @@ record NodeSearch(List<String> words, Predicate<SchemaNode> kind, int limit) {
         return LeafValues.isNumber(leaf) || leaf.type().resolved().base() == LeafType.Base.BOOLEAN;
     }
 
-    ObjectNode in(LoadedModel model, Map<String, ObjectNode> hints) {
-        ObjectNode body = Json.object().put("more", false);
-        ArrayNode found = body.putArray("nodes");
+    FoundNodesDto in(LoadedModel model, Map<String, ObjectNode> hints) {
+        List<FoundNodeDto> found = new ArrayList<>();
         for (var waiting = new ArrayDeque<>(model.root().children()); !waiting.isEmpty(); ) {
             SchemaNode node = waiting.remove();
             waiting.addAll(node.children());
             if (kind.test(node) && hasWords(node)) {
                 if (found.size() == limit) {
-                    return body.put("more", true);
+                    return new FoundNodesDto(true, found);
                 }
-                describe(node, hints, found.addObject());
+                found.add(describe(node, hints));
             }
         }
-        return body;
+        return new FoundNodesDto(false, found);
     }
 
     private boolean hasWords(SchemaNode node) {
         return words.stream().allMatch(node.path().toString().toLowerCase(Locale.ROOT)::contains);
     }
 
-    private static void describe(SchemaNode node, Map<String, ObjectNode> hints, ObjectNode json) {
+    private static FoundNodeDto describe(SchemaNode node, Map<String, ObjectNode> hints) {
         String path = node.path().toString();
-        json.put("path", path).put("description", node.description().strip().replaceAll("\\s+", " "));
-        json.put("has-members", !node.children().isEmpty());
         ObjectNode hint = hints.get(path);
-        if (hint != null && hint.has("title")) {
-            json.set("title", hint.get("title"));
-        }
-        ArrayNode keys = json.putArray("keys");
+        List<String> keys = new ArrayList<>();
         for (SchemaNode above = node.parent(); above != null; above = above.parent()) {
-            above.keyNodes().reversed().forEach(key -> keys.insert(0, key.path().toString()));
+            keys.addAll(0, each(above.keyNodes(), key -> key.path().toString()));
         }
+        String description = node.description().strip().replaceAll("\\s+", " ");
+        return new FoundNodeDto(path, description, !node.children().isEmpty(), keys)
+                .withTitle(hint == null ? null : hint.path("title").textValue());
     }
 }

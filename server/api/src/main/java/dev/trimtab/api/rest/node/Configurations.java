@@ -1,8 +1,8 @@
 package dev.trimtab.api.rest.node;
 
-import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.Targets;
@@ -27,19 +27,16 @@ public final class Configurations {
     /** Query parameters that choose the configuration of one target. */
     public static final Set<String> OF_ONE = Set.of("revision", CHANGE_SET);
 
-    /** Query parameters that choose the configurations of all targets. */
-    public static final Set<String> OF_ALL = Set.of(CHANGE_SET);
-
     private final ReadService reads;
     private final PastService past;
     private final ChangeSets changeSets;
     private final OtherVersions versions;
 
-    public Configurations(Platform services) {
-        this.reads = services.reads();
-        this.past = services.past();
-        this.changeSets = services.changeSets();
-        this.versions = new OtherVersions(services.models(), services.transactions());
+    public Configurations(Kernel kernel, PastService past, ChangeSets changeSets) {
+        this.reads = kernel.reads();
+        this.past = past;
+        this.changeSets = changeSets;
+        this.versions = new OtherVersions(kernel.models(), kernel.transactions());
     }
 
     public OtherVersions versions() {
@@ -62,7 +59,7 @@ public final class Configurations {
                         : present(principal, target));
     }
 
-    /** A target's configuration, as {@code query} chooses it with the parameters {@link #OF_ALL}; empty if all of it is hidden. */
+    /** A target's configuration, as {@code query} chooses it with {@code change-set}; empty if all of it is hidden. */
     public Optional<VisibleTarget> find(Query query, Principal principal, TargetId target) {
         String id = query.text(CHANGE_SET);
         return id == null ? reads.find(principal, Action.READ, target) : changeSets.find(principal, id, target);

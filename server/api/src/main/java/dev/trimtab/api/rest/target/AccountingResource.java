@@ -1,61 +1,37 @@
 package dev.trimtab.api.rest.target;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.platform.Platform;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.node.ModelRequest;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.contract.targets.AccountingDto;
+import dev.trimtab.contract.targets.RemarkDto;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.Backends;
 import dev.trimtab.southbound.backend.Remark;
-import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** What of a target's configuration is not sent as it is written: {@code /api/v1/targets/{target}/accounting}. */
-public final class AccountingResource {
-    private final ReadService reads;
-    private final Backends backends;
-
-    public AccountingResource(Platform services) {
-        this.reads = services.reads();
-        this.backends = services.backends();
-    }
-
-    public void get(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("path"));
-        TargetId id = ModelRequest.target(ctx.pathParam("target"));
-        VisibleTarget target = reads.read(principal, Action.READ, id);
-        Path at = ctx.queryParam("path") == null
+public record AccountingResource(ReadService reads, Backends backends) {
+    public AccountingDto get(Call<?> call) {
+        VisibleTarget target = reads.read(call.principal(), Action.READ, call.target());
+        Path at = call.query().text("path") == null
                 ? Path.ROOT
-                : target.resolve(query.path("path")).path();
-        Optional<List<Remark>> remarks = backends.remarks(id);
-        ObjectNode body = Json.object().put("known", remarks.isPresent());
-        ArrayNode list = body.putArray("remarks");
-        for (Remark remark : remarks.orElse(List.of())) {
-            if (remark.concerns(at) && isShown(remark, at, target)) {
-                ObjectNode json = list.addObject()
-                        .put("path", remark.path().toString())
-                        .put("status", remark.status())
-                        .put("reason", remark.reason());
-                if (!remark.enforced().isEmpty()) {
-                    json.put("enforced", remark.enforced());
-                }
-            }
-        }
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
+                : target.resolve(call.query().path("path")).path();
+        Optional<List<Remark>> remarks = backends.remarks(call.target());
+        List<RemarkDto> shown = remarks.orElse(List.of()).stream()
+                .filter(one -> one.concerns(at) && isShown(one, at, target))
+                .map(one ->
+                        new RemarkDto(one.path().toString(), one.status(), one.reason(), nullIfEmpty(one.enforced())))
+                .toList();
+        return new AccountingDto(remarks.isPresent(), shown);
     }
 
     /** A path without some keys says that one of the entries has such a node, so the caller must see one. */

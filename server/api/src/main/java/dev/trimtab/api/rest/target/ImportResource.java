@@ -1,72 +1,41 @@
 package dev.trimtab.api.rest.target;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
-import dev.trimtab.api.platform.Platform;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestSettings;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.raw;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.transaction.Changes;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.model.TargetId;
+import dev.trimtab.contract.targets.ForeignNodeDto;
+import dev.trimtab.contract.targets.ImportPreviewDto;
+import dev.trimtab.contract.targets.ImportProgressDto;
 import dev.trimtab.southbound.BackendService;
-import io.javalin.http.Context;
 import java.util.Objects;
-import java.util.Set;
 
-/** What a backend has already, as the configuration of its target: {@code /api/v1/targets/{target}/import}. */
-public final class ImportResource {
-    private static final String BACKEND = "backend";
-
-    private final BackendService backends;
-    private final Changes changes;
-    private final RestSettings settings;
-
-    public ImportResource(Platform services, Changes changes, RestSettings settings) {
-        this.backends = services.backendService();
-        this.changes = changes;
-        this.settings = settings;
+/** Imports a backend's configuration into its target: {@code /api/v1/targets/{target}/import}. */
+public record ImportResource(BackendService backends, Changes changes) {
+    public ImportPreviewDto preview(Call<?> call) {
+        BackendService.ImportPreview found = backends.previewImport(call.principal(), call.target(), backend(call));
+        return new ImportPreviewDto(
+                Objects.requireNonNull(raw(found.json())),
+                each(found.foreign(), one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message())));
     }
 
-    public void preview(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of(BACKEND));
-        BackendService.ImportPreview found = backends.previewImport(principal, target(ctx), backend(query));
-        ObjectNode body = Json.object();
-        body.putRawValue("configuration", new RawValue(found.json()));
-        ArrayNode foreign = body.putArray("foreign");
-        found.foreign()
-                .forEach(one -> foreign.addObject()
-                        .put("path", one.path().toString())
-                        .put("rule", one.rule())
-                        .put("message", one.message()));
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
+    public ImportProgressDto progress(Call<?> call) {
+        return new ImportProgressDto(backends.importProgress(call.principal(), call.target(), backend(call)));
     }
 
-    public void progress(Context ctx, Principal principal) {
-        String progress = backends.importProgress(principal, target(ctx), backend(Query.of(ctx, Set.of(BACKEND))));
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(Json.object().put("progress", progress)));
-    }
-
-    public void commit(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, WriteOptions.parametersAnd(BACKEND));
-        WriteOptions options = WriteOptions.of(ctx, query, settings);
+    public void commit(Call<?> call) {
+        WriteOptions options = changes.options(call);
         backends.importing(
-                principal,
-                target(ctx),
-                backend(query),
+                call.principal(),
+                call.target(),
+                backend(call),
                 options.dryRun(),
-                change -> changes.takeOver(ctx, principal, change, options));
+                change -> changes.takeOver(call, change, options));
     }
 
-    private static String backend(Query query) {
-        return Objects.requireNonNullElse(query.text(BACKEND), "");
-    }
-
-    private static TargetId target(Context ctx) {
-        return ModelRequest.target(ctx.pathParam("target"));
+    private static String backend(Call<?> call) {
+        return call.query().text("backend", "");
     }
 }

@@ -1,16 +1,15 @@
 package dev.trimtab.api.rest.transaction;
 
-import static io.javalin.http.HandlerType.DELETE;
-import static io.javalin.http.HandlerType.GET;
-import static io.javalin.http.HandlerType.POST;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.ResourceRoutes;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.contract.reviews.ApprovalCommentDto;
+import dev.trimtab.contract.reviews.ApprovalDecisionDto;
+import dev.trimtab.contract.reviews.ApprovalDto;
+import dev.trimtab.contract.reviews.ApprovalRuleDto;
+import dev.trimtab.contract.reviews.NewChangeRequestDto;
+import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
@@ -19,15 +18,12 @@ import dev.trimtab.model.Path;
 import dev.trimtab.reviews.changerequest.ChangeRequest;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changerequest.ChangeRequests.View;
-import io.javalin.http.Context;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Changes that wait for reviewers: {@code /api/v1/change-requests}.
@@ -41,67 +37,44 @@ public record ChangeRequestResource(
         ApproverWarnings warnings,
         boolean isApprovals) {
 
-    public void addTo(ResourceRoutes routes, SessionResource session) {
-        String one = url() + "/{id}";
-        routes.add(url(), Map.of(GET, session.known(this::list), POST, session.administers(this::request)));
-        routes.add(one, Map.of(GET, session.known(this::get), DELETE, session.administers(this::withdraw)));
-        routes.post(one + "/commit", session.known(this::commit));
-        routes.post(one + "/approve", session.administers((ctx, principal) -> decide(ctx, principal, true)));
-        routes.post(one + "/reject", session.administers((ctx, principal) -> decide(ctx, principal, false)));
-    }
-
-    private String url() {
-        return isApprovals ? "/api/v1/approvals" : "/api/v1/change-requests";
-    }
-
     private boolean has(View view) {
         return !isApprovals || !view.request().reviewerCommits();
     }
 
-    private View named(Context ctx, Principal principal) {
-        View view = requests.require(principal, ctx.pathParam("id"));
+    private View named(Call<?> call) {
+        View view = requests.require(call.principal(), call.param("id"));
         if (!has(view)) {
             throw ChangeRequests.notFound(view.request().id());
         }
         return view;
     }
 
-    private void list(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ObjectNode body = Json.object();
-        body.putArray(isApprovals ? "approvals" : "changeRequests")
-                .addAll(requests.all(principal).stream()
-                        .filter(this::has)
-                        .map(ChangeRequestResource::summary)
-                        .toList());
-        SessionResource.answer(ctx, body);
+    public List<ApprovalDto> list(Call<?> call) {
+        return requests.all(call.principal()).stream()
+                .filter(this::has)
+                .map(ChangeRequestResource::summary)
+                .toList();
     }
 
-    private void request(Context ctx, Principal principal) {
-        Map<String, String> body = texts(ctx, List.of("changeSet", "comment"));
-        String changeSet = body.get("changeSet");
-        if (changeSet == null) {
-            throw Json.malformed("'changeSet' is missing: the change set that is to be approved");
-        }
+    public ApprovalDto request(Call<NewChangeRequestDto> call) {
+        NewChangeRequestDto body = call.largeBody();
         View view = ChangeSetResource.explaining(
-                () -> requests.filing().request(principal, changeSet, body.getOrDefault("comment", "")));
-        ctx.status(201).header("Location", url() + "/" + view.request().id());
-        answer(ctx, principal, view);
+                () -> requests.filing().request(call.principal(), body.changeSet(), body.commentOr("")));
+        var location = isApprovals ? ReviewsApi.GET_APPROVAL : ReviewsApi.GET_CHANGE_REQUEST;
+        call.ctx().header("Location", location.url(view.request().id()));
+        return whole(call.principal(), view);
     }
 
-    private void get(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        answer(ctx, principal, named(ctx, principal));
+    public ApprovalDto get(Call<?> call) {
+        return whole(call.principal(), named(call));
     }
 
-    private void withdraw(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        requests.withdraw(principal, named(ctx, principal).request().id());
-        ctx.status(204);
+    public void withdraw(Call<?> call) {
+        requests.withdraw(call.principal(), named(call).request().id());
     }
 
-    private void commit(Context ctx, Principal principal) {
-        View view = named(ctx, principal);
+    public void commit(Call<?> call) {
+        View view = named(call);
         ChangeRequest request = view.request();
         ChangeRequest.Draft draft = request.draft();
         if (request.reviewerCommits() && !view.mayDecide()) {
@@ -109,51 +82,32 @@ public record ChangeRequestResource(
                             "a reviewer of " + request.author() + " commits request " + request.id())
                     .asException();
         }
-        if (draft == null || !(request.reviewerCommits() || request.author().equals(principal.subject()))) {
+        if (draft == null
+                || !(request.reviewerCommits()
+                        || request.author().equals(call.principal().subject()))) {
             throw new Failure.FailedPrecondition(request.author() + (request.callsAction() ? " uses" : " commits")
                             + " request " + request.id()
                             + (view.status() == ChangeRequest.Status.APPROVED ? "" : " once it is approved")
                             + (draft == null ? ", by sending the same " + request.noun() + " again" : ""))
                     .asException();
         }
-        sets.commit(ctx, principal, draft.id(), request.comment());
+        sets.commit(call, draft.id(), request.comment());
     }
 
-    private void decide(Context ctx, Principal principal, boolean approves) {
-        String comment = texts(ctx, List.of("comment")).getOrDefault("comment", "");
-        answer(
-                ctx,
-                principal,
-                requests.decide(principal, named(ctx, principal).request().id(), approves, comment));
+    public ApprovalDto decide(Call<ApprovalCommentDto> call, boolean approves) {
+        String comment = call.largeBody().commentOr("");
+        return whole(
+                call.principal(),
+                requests.decide(call.principal(), named(call).request().id(), approves, comment));
     }
 
-    private static Map<String, String> texts(Context ctx, List<String> names) {
-        Query.of(ctx, Set.of());
-        JsonNode body = ctx.bodyAsBytes().length == 0 ? Json.object() : Json.read(ctx.bodyAsBytes());
-        if (!body.isObject()
-                || !body.propertyStream()
-                        .allMatch(one ->
-                                names.contains(one.getKey()) && one.getValue().isTextual())) {
-            throw Json.malformed("the body is no object with only these texts: " + String.join(", ", names));
-        }
-        return body.propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, one -> one.getValue().textValue()));
-    }
-
-    private void answer(Context ctx, Principal principal, View view) {
-        ObjectNode body = summary(view);
-        Changes.addEffects(requests.effects(principal, view), body);
-        ArrayNode changes = body.putArray("changes");
+    private ApprovalDto whole(Principal principal, View view) {
+        ApprovalDto summary = summary(view).withEffects(TransactionJson.effects(requests.effects(principal, view)));
         var shown = new TreeMap<>(requests.changes(principal, view));
-        shown.forEach((target, change) ->
-                TransactionJson.change(change, changes.addObject().put("target", target.value())));
-        if (view.status() == ChangeRequest.Status.WAITING && !view.mayDecide()) {
-            warnings.of(view.request(), shown)
-                    .forEach(text -> body.withArray("warnings").add(text));
-        }
-        transaction(principal, view.request()).ifPresent(index -> body.put("transaction", index));
-        SessionResource.answer(ctx, body);
+        boolean needsOthers = view.status() == ChangeRequest.Status.WAITING && !view.mayDecide();
+        return summary.withChanges(each(shown.entrySet(), one -> TransactionJson.change(one.getKey(), one.getValue())))
+                .withWarnings(needsOthers ? nullIfEmpty(warnings.of(view.request(), shown)) : null)
+                .withTransaction(transaction(principal, view.request()).orElse(null));
     }
 
     /** A request is marked in its transaction, which has no number then. It has the transaction's time. */
@@ -168,40 +122,32 @@ public record ChangeRequestResource(
                 .findFirst();
     }
 
-    private static ObjectNode summary(View view) {
+    private static ApprovalDto summary(View view) {
         ChangeRequest request = view.request();
-        ObjectNode json = Json.object()
-                .put("id", request.id())
-                .put("status", view.status().word())
-                .put("author", request.author())
-                .put("committer", request.reviewerCommits() ? "reviewer" : "author")
-                .put("call", request.callsAction())
-                .put("byPerson", request.isByPerson())
-                .put("comment", request.comment())
-                .put("created", request.created().toString())
-                .put("expires", request.expires().toString())
-                .put("mayDecide", view.mayDecide())
-                .put("mayWithdraw", view.mayWithdraw());
-        if (request.draft() != null) {
-            json.put("changeSet", request.draft().id());
-        }
-        request.targets().forEach(json.putArray("targets")::add);
-        json.set("rules", rules(request.needs()));
-        ArrayNode decisions = json.putArray("decisions");
-        request.decisions()
-                .forEach(decision -> decisions
-                        .addObject()
-                        .put("by", decision.by())
-                        .put("approves", decision.approves())
-                        .put("time", decision.time().toString())
-                        .put("comment", decision.comment()));
-        return json;
+        return new ApprovalDto(
+                        request.id(),
+                        view.status().word(),
+                        request.author(),
+                        request.isByPerson(),
+                        request.comment(),
+                        request.created(),
+                        request.expires(),
+                        view.mayDecide(),
+                        view.mayWithdraw(),
+                        List.copyOf(request.targets()),
+                        rules(request.needs()),
+                        each(
+                                request.decisions(),
+                                one -> new ApprovalDecisionDto(one.by(), one.approves(), one.time(), one.comment())))
+                .withCommitter(request.reviewerCommits() ? "reviewer" : "author")
+                .withCall(request.callsAction())
+                .withChangeSet(request.draft() == null ? null : request.draft().id());
     }
 
-    static ArrayNode rules(Map<String, Set<String>> needs) {
-        ArrayNode rules = Json.array();
-        needs.forEach((name, groups) -> new TreeSet<>(groups)
-                .forEach(rules.addObject().put("name", name).putArray("groups")::add));
-        return rules;
+    static List<ApprovalRuleDto> rules(Map<String, Set<String>> needs) {
+        return each(
+                needs.entrySet(),
+                rule -> new ApprovalRuleDto(
+                        rule.getKey(), rule.getValue().stream().sorted().toList()));
     }
 }

@@ -1,9 +1,18 @@
 package dev.trimtab.api.rest.transaction;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
-import dev.trimtab.api.rest.http.Json;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.raw;
+
+import dev.trimtab.contract.common.ApiEditDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.common.ApiViolationDto;
+import dev.trimtab.contract.reviews.ChangeSetConflictDto;
+import dev.trimtab.contract.reviews.ChangeSetDto;
+import dev.trimtab.contract.reviews.ChangeSetSummaryDto;
+import dev.trimtab.contract.reviews.PlannedChangeDto;
+import dev.trimtab.contract.reviews.ReviewDto;
+import dev.trimtab.contract.reviews.ReviewEditDto;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Objection;
@@ -23,36 +32,43 @@ import java.util.Locale;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Change sets as JSON. */
+/** Converts change sets to the records of the API. */
 public final class ChangeSetJson {
     private ChangeSetJson() {}
 
-    public static ObjectNode summary(ChangeSet set) {
-        ObjectNode json = Json.object()
-                .put("id", set.id())
-                .put("title", set.title())
-                .put("operations", set.changes().size());
-        ArrayNode targets = json.putArray("targets");
-        set.targets().forEach(target -> targets.add(target.value()));
-        return json.put("created", set.created().toString())
-                .put("edited", set.edited().toString())
-                .put("expires", set.expires().toString());
+    public static ChangeSetSummaryDto summary(ChangeSet set) {
+        return new ChangeSetSummaryDto(
+                set.id(),
+                set.title(),
+                set.changes().size(),
+                each(set.targets(), TargetId::value),
+                set.created(),
+                set.edited(),
+                set.expires());
     }
 
-    public static ObjectNode whole(ChangeSet set) {
-        ObjectNode json = summary(set);
-        ArrayNode changes = json.putArray("changes");
-        for (ChangeSet.Change change : set.changes()) {
-            Operation operation = change.operation();
-            ObjectNode one = changes.addObject()
-                    .put("number", change.number())
-                    .put("operation", operation.getClass().getSimpleName().toLowerCase(Locale.ROOT))
-                    .put("target", operation.target().value())
-                    .put("path", operation.path().toString());
-            raw("value", value(operation), one);
-            raw("before", change.before(), one);
-        }
-        return json;
+    public static ChangeSetDto whole(ChangeSet set) {
+        return new ChangeSetDto(
+                set.id(),
+                set.title(),
+                set.changes().size(),
+                each(set.targets(), TargetId::value),
+                set.created(),
+                set.edited(),
+                set.expires(),
+                each(set.changes(), ChangeSetJson::change));
+    }
+
+    private static PlannedChangeDto change(ChangeSet.Change change) {
+        Operation operation = change.operation();
+        String kind = operation.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        return new PlannedChangeDto(
+                        (int) change.number(),
+                        kind,
+                        operation.target().value(),
+                        operation.path().toString())
+                .withValue(raw(value(operation)))
+                .withBefore(raw(change.before()));
     }
 
     private static @Nullable String value(Operation operation) {
@@ -64,34 +80,23 @@ public final class ChangeSetJson {
                 : null;
     }
 
-    private static void raw(String name, @Nullable String text, ObjectNode json) {
-        if (text != null) {
-            json.putRawValue(name, new RawValue(text));
-        }
-    }
-
     /** {@code valid} says whether nothing would refuse it; conflicts are for the owner to decide. */
-    static ObjectNode review(Review review, List<Objection> objections) {
-        ObjectNode json = Json.object();
-        ArrayNode edits = json.putArray("edits");
-        ArrayNode migrated = Json.array();
+    static ReviewDto review(Review review, List<Objection> objections) {
+        List<ReviewEditDto> edits = new ArrayList<>();
+        List<ApiTargetChangeDto> migrations = new ArrayList<>();
         new TreeMap<>(review.preview().changes()).forEach((target, change) -> {
             if (change.migrated().isPresent()) {
-                ObjectNode whole = migrated.addObject().put("target", target.value());
-                TransactionJson.change(change, whole);
+                migrations.add(TransactionJson.change(target, change));
             }
-            for (var edit : TransactionJson.edits(change)) {
-                edits.addObject().put("target", target.value()).setAll((ObjectNode) edit);
+            for (ApiEditDto edit : TransactionJson.edits(change)) {
+                edits.add(new ReviewEditDto(target.value(), edit.path(), edit.before(), edit.after(), edit.service()));
             }
         });
-        if (!migrated.isEmpty()) {
-            json.set("migrations", migrated);
-        }
         List<Mistake> mistakes = new ArrayList<>(review.mistakes());
         objections.forEach(objection -> mistakes.addAll(mistakes(objection, review.set())));
-        json.putArray("violations").addAll(MistakeJson.violations(mistakes, number -> operation(review.set(), number)));
-        json.set("conflicts", conflicts(review.conflicts()));
-        return json.put("valid", mistakes.isEmpty());
+        List<ApiViolationDto> violations = MistakeJson.violations(mistakes, number -> operation(review.set(), number));
+        return new ReviewDto(edits, violations, conflicts(review.conflicts()), mistakes.isEmpty())
+                .withMigrations(nullIfEmpty(migrations));
     }
 
     private static List<Mistake> mistakes(Objection objection, ChangeSet set) {
@@ -120,16 +125,14 @@ public final class ChangeSetJson {
                 .orElse(null);
     }
 
-    static ArrayNode conflicts(List<Conflict> conflicts) {
-        ArrayNode array = Json.array();
-        for (Conflict conflict : conflicts) {
-            ObjectNode json = array.addObject()
-                    .put("target", conflict.target().value())
-                    .put("path", conflict.path().toString());
-            raw("before", conflict.before(), json);
-            raw("now", conflict.now(), json);
-            raw("mine", conflict.mine(), json);
-        }
-        return array;
+    static List<ChangeSetConflictDto> conflicts(List<Conflict> conflicts) {
+        return each(
+                conflicts,
+                one -> new ChangeSetConflictDto(
+                        one.target().value(),
+                        one.path().toString(),
+                        raw(one.before()),
+                        raw(one.now()),
+                        raw(one.mine())));
     }
 }

@@ -1,25 +1,35 @@
 package dev.trimtab.api.rest.transaction;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.platform.Platform;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+import static dev.trimtab.api.rest.http.Dtos.word;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
+import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
+import dev.trimtab.contract.Dto;
+import dev.trimtab.contract.common.ApiAllocatedDto;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiEffectDto;
+import dev.trimtab.contract.common.ApiPendingCommitDto;
+import dev.trimtab.contract.common.ApiPreviewDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
-import dev.trimtab.core.command.DestructiveEffect;
-import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
-import dev.trimtab.core.transaction.PendingCommit;
+import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
@@ -30,22 +40,40 @@ import dev.trimtab.southbound.BackendPreview;
 import dev.trimtab.southbound.BackendService;
 import io.javalin.http.Context;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Hands a decoded change to the transaction service, waits for backends where that was asked for, and answers. */
 public final class Changes {
-    private final Platform services;
-    private final TransactionJson json;
+    private static final Set<String> UNANSWERED = Set.of("pending", "unreachable");
 
-    public Changes(Platform services, TransactionJson json) {
-        this.services = services;
+    private final TransactionService transactions;
+    private final ChangeRequests requests;
+    private final BackendService backends;
+    private final TransactionJson json;
+    private final RestSettings settings;
+
+    public Changes(
+            TransactionService transactions,
+            ChangeRequests requests,
+            BackendService backends,
+            TransactionJson json,
+            RestSettings settings) {
+        this.transactions = transactions;
+        this.requests = requests;
+        this.backends = backends;
         this.json = json;
+        this.settings = settings;
+    }
+
+    public WriteOptions options(Call<?> call) {
+        return WriteOptions.of(call.ctx(), call.query(), settings);
     }
 
     /** A change, decoded. */
@@ -71,9 +99,8 @@ public final class Changes {
     public CommitResult commit(Request request) {
         CommitResult result = orRequest(
                 request.options(),
-                () -> services.transactions()
-                        .commit(request.command(), request.options().abandoned()),
-                () -> services.changeRequests().filing().request(request.command()));
+                () -> transactions.commit(request.command(), request.options().abandoned()),
+                () -> requests.filing().request(request.command()));
         return undoneIfRefused(request.principal(), result, request.options());
     }
 
@@ -97,19 +124,16 @@ public final class Changes {
      */
     CommitResult undoneIfRefused(Principal principal, CommitResult result, WriteOptions options) {
         if (options.undoIfRefused() && result.index() > 0) {
-            services.backendService().await(result, options.patience().orElseThrow(), principal);
+            backends.await(result, options.patience().orElseThrow(), principal);
         }
         return result;
     }
 
     /** Commits what a backend has as the caller's own change, and answers. */
-    public void takeOver(Context ctx, Principal principal, BackendService.Takeover change, WriteOptions given) {
+    public void takeOver(Call<?> call, BackendService.Takeover change, WriteOptions given) {
         WriteOptions options = given.comment().isEmpty() ? given.commented(change.comment()) : given;
         answerWithTransaction(
-                ctx,
-                principal,
-                commit(new Request(principal, change.operations(), change.expected(), options)),
-                options);
+                call, commit(new Request(call.principal(), change.operations(), change.expected(), options)), options);
     }
 
     /** Whether the request's idempotency key has led to a transaction already. */
@@ -120,17 +144,17 @@ public final class Changes {
     /** The transaction that the request's idempotency key has led to. */
     public Optional<CommitResult> earlier(Principal principal, WriteOptions options) {
         String key = options.idempotencyKey();
-        return key.isEmpty() ? Optional.empty() : services.transactions().earlier(principal, key);
+        return key.isEmpty() ? Optional.empty() : transactions.earlier(principal, key);
     }
 
     /** Refuses more operations than one change may have. */
     void checkCount(int operations) {
-        services.transactions().checkCount(operations);
+        transactions.checkCount(operations);
     }
 
     /** Refuses operations that are wrong by themselves; commits nothing. */
     void examine(Request request) {
-        services.transactions().examine(request.command());
+        transactions.examine(request.command());
     }
 
     /** Undoes a transaction, as {@link #commit} does. */
@@ -139,48 +163,45 @@ public final class Changes {
                 new RollbackCommand(principal, index, options.comment(), options.idempotencyKey(), options.dryRun());
         CommitResult result = orRequest(
                 options,
-                () -> services.transactions()
-                        .rollbacks()
-                        .rollBack(request, options.confirmation(), options.abandoned()),
-                () -> services.changeRequests()
-                        .filing()
-                        .request(services.transactions().rollbacks().undoing(request)));
+                () -> transactions.rollbacks().rollBack(request, options.confirmation(), options.abandoned()),
+                () -> requests.filing().request(transactions.rollbacks().undoing(request)));
         return undoneIfRefused(principal, result, options);
     }
 
-    /** {@link #answer} to a request for a transaction, which is what it creates. */
-    public void answerWithTransaction(Context ctx, Principal principal, CommitResult result, WriteOptions options) {
-        answer(ctx, principal, result, options, locate(ctx, result));
+    /** {@link #answer} to a request that creates a transaction. */
+    public void answerWithTransaction(Call<?> call, CommitResult result, WriteOptions options) {
+        answer(call.ctx(), call.principal(), result, options, locate(call.ctx(), result));
     }
 
     /**
-     * Answers with what a change led to, once its backends have answered where the request waits for them.
+     * Answers with the outcome of a change, once its backends have answered where the request waits for them.
      *
-     * @param status what a change that came through is answered with
+     * @param status for a change that succeeded
      */
     public void answer(Context ctx, Principal principal, CommitResult result, WriteOptions options, int status) {
-        ObjectNode body = outcome(ctx, principal, result, options, status, options.dryRun());
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
+        send(ctx, outcome(ctx, principal, result, options, status, options.dryRun()));
     }
 
-    /** {@link #answerWithTransaction} with a summary of the change among its members, in the place of a dry run's edits. */
-    public void answerWithSummary(
-            Context ctx, Principal principal, CommitResult result, WriteOptions options, ObjectNode summary) {
-        ObjectNode body = outcome(ctx, principal, result, options, locate(ctx, result), false);
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body.setAll(summary)));
+    /** The answer of {@link #answerWithTransaction} without the edits of a dry run, for a caller that adds a summary and sends it. */
+    public ApiChangeDto summarized(Call<?> call, CommitResult result, WriteOptions options) {
+        return outcome(call.ctx(), call.principal(), result, options, locate(call.ctx(), result), false);
     }
 
-    /** Says where a new transaction is, and gives the status for it. */
+    public static void send(Context ctx, Dto answer) {
+        ctx.contentType(Media.JSON.type()).result(Json.bytes(answer.toJson()));
+    }
+
+    /** Sets the location of a new transaction, and returns the status for it. */
     private static int locate(Context ctx, CommitResult result) {
         if (result.index() == 0) {
             return 200;
         }
-        ctx.header("Location", TransactionResource.url(result.index()));
+        ctx.header("Location", TransactionsApi.GET_TRANSACTION.url(result.index()));
         return 201;
     }
 
-    /** Sets the status and the headers, and gives the body. */
-    private ObjectNode outcome(
+    /** Sets the status and the headers, and returns the body. */
+    public ApiChangeDto outcome(
             Context ctx,
             Principal principal,
             CommitResult result,
@@ -192,115 +213,83 @@ public final class Changes {
         }
         Optional<List<TargetResult>> results =
                 options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, result, wait, options));
-        ArrayNode targets = targets(result, withEdits, results);
-        List<String> statuses = targets.findValuesAsText("status");
-        boolean pending = statuses.contains("pending") || statuses.contains("unreachable");
+        List<ApiTargetChangeDto> targets = targets(result, withEdits, results);
+        boolean pending = targets.stream().anyMatch(Changes::isPending);
         if (pending) {
-            ctx.header("Location", TransactionResource.url(result.index()));
-        }
-        ObjectNode body = body(result, targets);
-        if (options.dryRun()) {
-            addPreviews(principal, result.targets(), result.isUndo(), body);
-            addObjections(result.objections(), body);
-        } else {
-            pendingCommit(principal, result, options.confirmation())
-                    .ifPresent(commit -> body.set("pending-commit", PendingCommitResource.json(commit)));
+            locate(ctx, result);
         }
         ctx.status(pending ? 202 : status);
-        return body;
+        ApiChangeDto body = new ApiChangeDto(!result.targets().isEmpty(), targets)
+                .withTransaction(nullIfZero(result.index()))
+                .withTime(result.time())
+                .withEffects(TransactionJson.effects(result.effects()))
+                .withAllocated(nullIfEmpty(each(
+                        result.allocated(),
+                        one -> new ApiAllocatedDto(
+                                one.target().value(), one.path().toString(), one.value()))));
+        return options.dryRun()
+                ? body.withPreviews(previews(principal, result.targets(), result.isUndo()))
+                        .withObjections(TransactionJson.objections(result.objections()))
+                : body.withPendingCommit(pendingCommit(principal, result, options.confirmation()));
+    }
+
+    private static boolean isPending(ApiTargetChangeDto target) {
+        return UNANSWERED.contains(target.statusOr(""))
+                || target.backendsOrEmpty().stream().anyMatch(backend -> UNANSWERED.contains(backend.status()));
     }
 
     /** A request that is sent again finds the commit of the first one by its transaction. */
-    private Optional<PendingCommit> pendingCommit(
+    private @Nullable ApiPendingCommitDto pendingCommit(
             Principal principal, CommitResult result, @Nullable Confirmation wanted) {
         return wanted == null
-                ? Optional.empty()
-                : services.transactions().confirmedCommits().all(principal).stream()
+                ? null
+                : transactions.confirmedCommits().all(principal).stream()
                         .filter(commit -> result.index() > 0
                                 ? commit.transaction() == result.index()
                                 : commit.id().equals(wanted.id()))
-                        .findFirst();
+                        .findFirst()
+                        .map(PendingCommitResource::dto)
+                        .orElse(null);
     }
 
-    /** Adds why a change would not be committed as it is. */
-    public static void addObjections(List<Objection> objections, ObjectNode body) {
-        objections.forEach(one -> body.withArrayProperty("objections")
-                .addObject()
-                .put("check", one.check().word())
-                .put("outcome", one instanceof Objection.Denial ? "deny" : "divert")
-                .put("detail", one.message()));
-    }
-
-    /** Adds what the adapters would do for changes that are not committed, if they tell. */
-    public void addPreviews(Principal principal, Map<TargetId, TargetChange> changes, boolean isUndo, ObjectNode body) {
+    /** The adapters' previews of changes that are not committed; null for none. */
+    public @Nullable List<ApiPreviewDto> previews(
+            Principal principal, Map<TargetId, TargetChange> changes, boolean isUndo) {
+        List<ApiPreviewDto> all = new ArrayList<>();
         new TreeMap<>(changes).forEach((target, change) -> {
-            for (BackendPreview preview : services.backendService().previews(principal, target, change, isUndo)) {
-                body.withArrayProperty("previews")
-                        .addObject()
-                        .put("target", target.value())
-                        .put("backend", preview.backend())
-                        .put("system", preview.system())
-                        .put("outcome", preview.outcome().name().toLowerCase(Locale.ROOT))
-                        .put("text", preview.text());
+            for (BackendPreview one : backends.previews(principal, target, change, isUndo)) {
+                all.add(new ApiPreviewDto(
+                        target.value(), one.backend(), one.system(), word(one.outcome()), one.text()));
             }
         });
+        return nullIfEmpty(all);
     }
 
-    /** Adds the destructive effects of a change set that is valid. */
-    void addEffects(Principal principal, Preview preview, ObjectNode body) {
-        addEffects(services.transactions().previews().effects(principal, preview), body);
-    }
-
-    public static void addEffects(List<DestructiveEffect> effects, ObjectNode body) {
-        effects.forEach(effect -> body.withArrayProperty("effects")
-                .addObject()
-                .put("target", effect.target().value())
-                .put("backend", effect.backend())
-                .put("system", effect.system())
-                .put("kind", effect.kind().toString())
-                .put("path", effect.path().toString())
-                .put("text", effect.text()));
+    /** The destructive effects of a valid change set; null for none. */
+    @Nullable
+    List<ApiEffectDto> effects(Principal principal, Preview preview) {
+        return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 
     private List<TargetResult> await(Context ctx, CommitResult result, Duration wait, WriteOptions options) {
         ctx.header("Preference-Applied", "wait=" + wait.toSeconds());
-        BackendService.Awaited awaited = services.backendService()
-                .await(result, options.undoIfRefused() ? Duration.ZERO : wait, null); // undoneIfRefused has waited
+        Duration left = options.undoIfRefused() ? Duration.ZERO : wait; // undoneIfRefused has waited
+        BackendService.Awaited awaited = backends.await(result, left, null);
         awaited.refusal().ifPresent(refused -> {
-            ArrayNode targets = targets(result, false, Optional.of(awaited.results()));
-            throw new ProblemException(Problems.of(refused).with("targets", targets));
+            throw new ProblemException(
+                    Problems.of(refused).with("targets", targets(result, false, Optional.of(awaited.results()))));
         });
         return awaited.results();
     }
 
-    private ArrayNode targets(CommitResult result, boolean withEdits, Optional<List<TargetResult>> results) {
-        ArrayNode targets = Json.array();
+    private List<ApiTargetChangeDto> targets(
+            CommitResult result, boolean withEdits, Optional<List<TargetResult>> results) {
+        List<ApiTargetChangeDto> targets = new ArrayList<>();
         new TreeMap<>(result.targets()).forEach((target, change) -> {
-            ObjectNode entry = targets.addObject().put("target", target.value());
-            json.revision(target, change.revision(), entry);
-            results.ifPresent(all -> json.status(result.index(), target, change.revision(), all, entry));
-            if (withEdits) {
-                TransactionJson.change(change, entry);
-            }
+            ApiTargetChangeDto one = json.committed(target, change, withEdits);
+            targets.add(results.map(all -> json.withStatus(one, result.index(), target, change.revision(), all))
+                    .orElse(one));
         });
         return targets;
-    }
-
-    private static ObjectNode body(CommitResult result, ArrayNode targets) {
-        ObjectNode body = Json.object();
-        if (result.index() > 0) {
-            body.put("transaction", result.index());
-        }
-        body.put("changed", !result.targets().isEmpty())
-                .put("time", result.time().toString());
-        addEffects(result.effects(), body);
-        body.set("targets", targets);
-        result.allocated()
-                .forEach(one -> body.withArrayProperty("allocated")
-                        .addObject()
-                        .put("target", one.target().value())
-                        .put("path", one.path().toString())
-                        .put("value", one.value()));
-        return body;
     }
 }

@@ -1,14 +1,15 @@
 package dev.trimtab.api.rest.transaction;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.node.ModelRequest;
+import dev.trimtab.contract.transactions.BlamedTransactionDto;
+import dev.trimtab.contract.transactions.DifferenceDto;
+import dev.trimtab.contract.transactions.ModelRevisionDto;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -21,39 +22,32 @@ import dev.trimtab.queries.past.Difference;
 import dev.trimtab.queries.past.PastService;
 import io.javalin.http.Context;
 import java.io.IOException;
-import java.util.Set;
 
 /** What became of a target: below {@code /api/v1/targets/{target}}. */
-public final class PastResource {
-    private final PastService past;
-    private final ReadService reads;
-
-    public PastResource(PastService past, ReadService reads) {
-        this.past = past;
-        this.reads = reads;
-    }
+public record PastResource(PastService past, ReadService reads) {
 
     /** The difference between two revisions; the second is the present one where it is left out. */
-    public void difference(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("from", "to"));
+    public DifferenceDto difference(Call<?> call) {
+        Query query = call.query();
         Revision from = query.revision("from")
                 .orElseThrow(() -> Json.malformed("query parameter 'from' is missing: the revision to compare with"));
-        TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        TargetId target = call.target();
         Revision to = query.revision("to")
-                .orElseGet(() -> reads.read(principal, Action.READ, target).revision());
-        Difference difference = past.difference(principal, target, from, to);
-        ObjectNode body = Json.object().put("target", target.value());
-        body.set("from", side(difference.from()));
-        body.set("to", side(difference.to()));
-        body.set("edits", TransactionJson.edits(difference.edits()));
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(body));
+                .orElseGet(
+                        () -> reads.read(call.principal(), Action.READ, target).revision());
+        Difference difference = past.difference(call.principal(), target, from, to);
+        return new DifferenceDto(
+                target.value(),
+                side(difference.from()),
+                side(difference.to()),
+                TransactionJson.edits(difference.edits()));
     }
 
     /** Who set each leaf at or below a path. A target may be large, so the answer is sent while it is made. */
-    public void blame(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("path"));
-        Path path = query.text("path") == null ? Path.ROOT : query.path("path");
-        Blame blame = past.blame(principal, ModelRequest.target(ctx.pathParam("target")), path);
+    public void blame(Call<?> call) {
+        Context ctx = call.ctx();
+        Path path = call.query().pathOrRoot("path");
+        Blame blame = past.blame(call.principal(), call.target(), path);
         ctx.contentType(Media.JSON.type());
         ctx.minSizeForCompression(0); // its size is not known when the first piece is sent
         try (JsonGenerator out = Json.generator(ctx.outputStream())) {
@@ -65,8 +59,9 @@ public final class PastResource {
                 out.writeStringField("before", blame.before().get().toString());
             }
             out.writeArrayFieldStart("transactions");
-            for (Transaction transaction : blame.transactions()) {
-                out.writeTree(TransactionJson.head(transaction));
+            for (Transaction one : blame.transactions()) {
+                out.writeTree(
+                        new BlamedTransactionDto(one.index(), one.time(), one.principal(), one.comment()).toJson());
             }
             out.writeEndArray();
             out.writeArrayFieldStart("leaves");
@@ -94,11 +89,8 @@ public final class PastResource {
         out.writeEndObject();
     }
 
-    private static ObjectNode side(VisibleTarget target) {
+    private static ModelRevisionDto side(VisibleTarget target) {
         ModelId model = target.model().id();
-        return Json.object()
-                .put("revision", target.revision().value())
-                .put("model", model.name())
-                .put("version", model.version());
+        return new ModelRevisionDto(target.revision().value(), model.name(), model.version());
     }
 }

@@ -1,75 +1,63 @@
 package dev.trimtab.api.rest.transaction;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.node.ModelRequest;
-import dev.trimtab.core.authz.Principal;
+import dev.trimtab.contract.common.ApiPendingCommitDto;
+import dev.trimtab.contract.transactions.PendingCommitsDto;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.transaction.ConfirmedCommits;
 import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.model.TargetId;
-import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Commits that wait for their confirmation: {@code /api/v1/pending-commits}. */
-public record PendingCommitResource(ConfirmedCommits commits, Changes changes, RestSettings settings) {
-    private static final String TARGET = "target";
-
-    public void list(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ObjectNode body = Json.object();
-        ArrayNode list = body.putArray("commits");
-        commits.all(principal).forEach(commit -> list.add(json(commit)));
-        answer(ctx, body);
+public record PendingCommitResource(ConfirmedCommits commits, Changes changes) {
+    public PendingCommitsDto list(Call<?> call) {
+        return new PendingCommitsDto(each(commits.all(call.principal()), PendingCommitResource::dto));
     }
 
-    public void confirm(Context ctx, Principal principal) {
-        commits.confirm(principal, ctx.pathParam("id"), target(Query.of(ctx, Set.of(TARGET))));
-        ctx.status(204);
+    public void confirm(Call<?> call) {
+        commits.confirm(call.principal(), call.param("id"), target(call));
     }
 
-    public void cancel(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of(TARGET));
-        WriteOptions options = WriteOptions.of(ctx, query, settings);
-        changes.answer(ctx, principal, commits.cancel(principal, ctx.pathParam("id"), target(query)), options, 200);
+    public void cancel(Call<?> call) {
+        WriteOptions options = changes.options(call);
+        changes.answer(
+                call.ctx(),
+                call.principal(),
+                commits.cancel(call.principal(), call.param("id"), target(call)),
+                options,
+                200);
     }
 
-    public void extend(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of(TARGET, WriteOptions.CONFIRM_WITHIN));
-        Duration within = WriteOptions.confirmWithin(query)
+    public ApiPendingCommitDto extend(Call<?> call) {
+        Duration within = WriteOptions.confirmWithin(call.query())
                 .orElseThrow(() -> Json.malformed("query parameter 'confirm-within' is missing: seconds from now"));
-        answer(ctx, json(commits.extend(principal, new Confirmation(ctx.pathParam("id"), within), target(query))));
+        return dto(commits.extend(call.principal(), new Confirmation(call.param("id"), within), target(call)));
     }
 
-    private static @Nullable TargetId target(Query query) {
-        String name = query.text(TARGET);
+    private static @Nullable TargetId target(Call<?> call) {
+        String name = call.query().text("target");
         return name == null ? null : ModelRequest.target(name);
     }
 
-    static ObjectNode json(PendingCommit commit) {
-        ObjectNode json = Json.object().put("id", commit.id());
-        if (commit.transaction() > 0) {
-            json.put("transaction", commit.transaction());
-        }
-        json.put("principal", commit.author())
-                .put(
-                        "deadline",
-                        commit.deadline().truncatedTo(ChronoUnit.MILLIS).toString())
-                .put("may-decide", commit.mayDecide())
-                .put("locks", commit.isLocking());
-        commit.targets().forEach(target -> json.withArrayProperty("targets").add(target.value()));
-        return commit.problem().isEmpty() ? json : json.put("problem", commit.problem());
-    }
-
-    private static void answer(Context ctx, ObjectNode body) {
-        ctx.contentType(Media.JSON.type()).header("Cache-Control", "no-store").result(Json.bytes(body));
+    static ApiPendingCommitDto dto(PendingCommit commit) {
+        return new ApiPendingCommitDto(
+                commit.id(),
+                nullIfZero(commit.transaction()),
+                commit.author(),
+                commit.deadline().truncatedTo(ChronoUnit.MILLIS),
+                commit.mayDecide(),
+                commit.isLocking(),
+                each(commit.targets(), TargetId::value),
+                nullIfEmpty(commit.problem()));
     }
 }

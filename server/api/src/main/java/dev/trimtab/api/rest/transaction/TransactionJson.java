@@ -1,164 +1,164 @@
 package dev.trimtab.api.rest.transaction;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
-import dev.trimtab.api.rest.http.Json;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.nullIfFalse;
+import static dev.trimtab.api.rest.http.Dtos.raw;
+
+import dev.trimtab.contract.common.ApiBackendStatusDto;
+import dev.trimtab.contract.common.ApiEditDto;
+import dev.trimtab.contract.common.ApiEffectDto;
+import dev.trimtab.contract.common.ApiMigratedDto;
+import dev.trimtab.contract.common.ApiMigrationNoteDto;
+import dev.trimtab.contract.common.ApiObjectionDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.transactions.TransactionDto;
+import dev.trimtab.contract.transactions.TransactionTargetDto;
+import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.queries.past.PastService;
 import dev.trimtab.southbound.Backends;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Transactions, and what became of them, as JSON. */
-public final class TransactionJson {
-    private final Backends backends;
-    private final PastService past;
-
-    public TransactionJson(Backends backends, PastService past) {
-        this.past = past;
-        this.backends = backends;
-    }
-
+/** Converts transactions, and what became of them, to the records of the API. */
+public record TransactionJson(Backends backends, PastService past) {
     /** One entry of the history; without the edits where many are listed. */
-    public ObjectNode entry(History.Entry entry, boolean withEdits) {
-        Transaction transaction = entry.transaction();
-        ObjectNode json = head(transaction);
-        entry.results().stream()
-                .filter(result -> result.undoneBy() > 0)
+    public TransactionDto entry(History.Entry entry, boolean withEdits) {
+        Transaction one = entry.transaction();
+        Long undoneBy = entry.results().stream()
+                .map(TargetResult::undoneBy)
+                .filter(index -> index > 0)
                 .findFirst()
-                .ifPresent(refusal -> json.put("undone-by", refusal.undoneBy()));
-        ArrayNode list = json.putArray("targets");
-        transaction.targets().forEach((target, change) -> {
-            ObjectNode part = list.addObject().put("target", target.value());
-            part.put("model", change.model().name())
-                    .put("version", change.model().version());
-            revision(target, change.revision(), part);
-            status(transaction.index(), target, change.revision(), entry.results(), part);
-            if (withEdits) {
-                change(change, part);
-            }
+                .orElse(null);
+        List<TransactionTargetDto> targets = new ArrayList<>();
+        one.targets().forEach((target, change) -> {
+            ApiTargetChangeDto part = withStatus(
+                    committed(target, change, withEdits), one.index(), target, change.revision(), entry.results());
+            targets.add(new TransactionTargetDto(
+                    part.target(),
+                    change.model().name(),
+                    change.model().version(),
+                    change.revision().value(),
+                    part.previousRevision(),
+                    part.status(),
+                    part.backends(),
+                    part.reason(),
+                    part.edits(),
+                    part.onlyOwnership(),
+                    part.migrated()));
         });
-        return json;
+        return new TransactionDto(one.index(), one.time(), one.principal(), one.comment(), undoneBy, targets);
     }
 
-    /** The revision that a change leads to, and the one before it if the numbers jump there. */
-    void revision(TargetId target, Revision revision, ObjectNode json) {
-        json.put("revision", revision.value());
-        long previous = past.revisions(target).previous(revision.value());
-        if (previous < revision.value() - 1) {
-            json.put("previous-revision", previous);
-        }
+    /** A change with the revision that it leads to, and the one before it if the numbers jump there. */
+    ApiTargetChangeDto committed(TargetId target, TargetChange change, boolean withEdits) {
+        long revision = change.revision().value();
+        long previous = past.revisions(target).previous(revision);
+        return (withEdits ? change(target, change) : new ApiTargetChangeDto(target.value()))
+                .withRevision(revision)
+                .withPreviousRevision(previous < revision - 1 ? previous : null);
     }
 
-    /** Which transaction it is, who made it, when and why. */
-    static ObjectNode head(Transaction transaction) {
-        return Json.object()
-                .put("transaction", transaction.index())
-                .put("time", transaction.time().toString())
-                .put("principal", transaction.principal())
-                .put("comment", transaction.comment());
-    }
-
-    /** Notes what the target's backends answered; nothing for a target that has none. */
-    void status(long index, TargetId target, Revision revision, List<TargetResult> results, ObjectNode json) {
-        Optional<TargetResult> result = results.stream()
-                .filter(candidate -> candidate.target().equals(target))
-                .findFirst();
+    /** Adds what the target's backends answered; nothing for a target that has none. */
+    ApiTargetChangeDto withStatus(
+            ApiTargetChangeDto change, long index, TargetId target, Revision revision, List<TargetResult> results) {
+        Optional<TargetResult> result =
+                results.stream().filter(one -> one.target().equals(target)).findFirst();
+        ApiTargetChangeDto answered = change;
         if (result.isPresent()) {
-            json.put("status", result.get().status().word());
-            if (!result.get().message().isEmpty()) {
-                json.put("reason", result.get().message());
-            }
+            answered = change.withStatus(result.get().status().word())
+                    .withReason(nullIfEmpty(result.get().message()));
         } else if (backends.drives(target)) {
-            json.put("status", backends.reaches(target) ? "pending" : "unreachable");
-            String progress = backends.progress(index, target);
-            if (!progress.isEmpty()) {
-                json.put("reason", progress);
-            }
+            answered = change.withStatus(unanswered(backends.reaches(target)))
+                    .withReason(nullIfEmpty(backends.progress(index, target)));
         }
-        for (Backends.Standing standing : backends.standings(index, target, revision)) {
-            json.withArrayProperty("backends")
-                    .addObject()
-                    .put("name", standing.backend())
-                    .put(
-                            "status",
-                            standing.status()
-                                    .map(TargetResult.Status::word)
-                                    .orElse(standing.isConnected() ? "pending" : "unreachable"));
-        }
+        return answered.withBackends(
+                nullIfEmpty(each(backends.standings(index, target, revision), TransactionJson::status)));
     }
 
-    /** What a target's change consists of: its edits, or, of one that was migrated, from where and what became of its values. */
-    public static void change(TargetChange change, ObjectNode json) {
-        change.migrated().ifPresent(migrated -> json.set("migrated", migrated(migrated)));
-        if (change.migrated().isEmpty() || !change.ownEdits().isEmpty()) {
-            json.set("edits", edits(change));
-        }
-        if (change.isOnlyOfOwners()) {
-            json.put("only-ownership", true);
-        }
+    private static ApiBackendStatusDto status(Backends.Standing one) {
+        return new ApiBackendStatusDto(
+                one.backend(), one.status().map(TargetResult.Status::word).orElse(unanswered(one.isConnected())));
     }
 
-    private static ObjectNode migrated(Migrated migrated) {
-        ObjectNode json = Json.object()
-                .put("model", migrated.from().name())
-                .put("version", migrated.from().version());
-        ArrayNode notes = json.putArray("notes");
-        for (MigrationNote note : migrated.notes()) {
-            ObjectNode one = notes.addObject().put("kind", note.kind().name().toLowerCase(Locale.ROOT));
-            putIfAny("from", note.from(), one);
-            putIfAny("to", note.to(), one);
-            putIfAny("before", note.before(), one);
-            putIfAny("after", note.after(), one);
-            one.put("reason", note.reason());
-        }
-        return json;
+    private static String unanswered(boolean isConnected) {
+        return isConnected ? "pending" : "unreachable";
     }
 
-    private static void putIfAny(String name, @Nullable Object value, ObjectNode json) {
-        if (value != null) {
-            json.put(name, value.toString());
-        }
+    /** A target's edits; for a migration, its source and what became of its values. */
+    public static ApiTargetChangeDto change(TargetId target, TargetChange change) {
+        return new ApiTargetChangeDto(target.value())
+                .withMigrated(change.migrated().map(TransactionJson::migrated).orElse(null))
+                .withEdits(change.migrated().isEmpty() || !change.ownEdits().isEmpty() ? edits(change) : null)
+                .withOnlyOwnership(nullIfFalse(change.isOnlyOfOwners()));
     }
 
-    static ArrayNode edits(TargetChange change) {
-        return edits(change.ownEdits(), change.serviceOutput());
+    private static ApiMigratedDto migrated(Migrated migrated) {
+        List<ApiMigrationNoteDto> notes = each(
+                migrated.notes(),
+                note -> new ApiMigrationNoteDto(
+                        note.kind().name().toLowerCase(Locale.ROOT),
+                        text(note.from()),
+                        text(note.to()),
+                        text(note.before()),
+                        text(note.after()),
+                        note.reason()));
+        return new ApiMigratedDto(migrated.from().name(), migrated.from().version(), notes);
     }
 
-    public static ArrayNode edits(List<Edit> edits) {
-        return edits(edits, _ -> false);
+    private static @Nullable String text(@Nullable Object value) {
+        return value == null ? null : value.toString();
     }
 
-    private static ArrayNode edits(List<Edit> edits, Predicate<Path> isOfService) {
-        ArrayNode array = Json.array();
-        for (Edit edit : edits) {
-            ObjectNode json = array.addObject().put("path", edit.path().toString());
-            if (isOfService.test(edit.path())) {
-                json.put("service", true);
-            }
-            switch (edit) {
-                case Edit.Put put -> {
-                    if (put.before() != null) {
-                        json.putRawValue("before", new RawValue(put.before()));
-                    }
-                    json.putRawValue("after", new RawValue(put.json()));
-                }
-                case Edit.Delete delete -> json.putRawValue("before", new RawValue(delete.before()));
-            }
-        }
-        return array;
+    static List<ApiEditDto> edits(TargetChange change) {
+        Predicate<Path> isOfService = change.serviceOutput();
+        return each(change.ownEdits(), edit -> edit(edit, isOfService.test(edit.path())));
+    }
+
+    public static List<ApiEditDto> edits(List<Edit> edits) {
+        return each(edits, edit -> edit(edit, false));
+    }
+
+    private static ApiEditDto edit(Edit edit, boolean isOfService) {
+        String path = edit.path().toString();
+        return switch (edit) {
+            case Edit.Put put -> new ApiEditDto(path, raw(put.before()), raw(put.json()), nullIfFalse(isOfService));
+            case Edit.Delete delete -> new ApiEditDto(path, raw(delete.before()), null, nullIfFalse(isOfService));
+        };
+    }
+
+    /** The reasons why a change would not be committed as it is; null for none. */
+    public static @Nullable List<ApiObjectionDto> objections(List<Objection> objections) {
+        return nullIfEmpty(each(
+                objections,
+                one -> new ApiObjectionDto(
+                        one.check().word(), one instanceof Objection.Denial ? "deny" : "divert", one.message())));
+    }
+
+    /** Null for none. */
+    public static @Nullable List<ApiEffectDto> effects(List<DestructiveEffect> effects) {
+        return nullIfEmpty(each(
+                effects,
+                one -> new ApiEffectDto(
+                        one.target().value(),
+                        one.backend(),
+                        one.system(),
+                        one.kind().toString(),
+                        one.path().toString(),
+                        one.text())));
     }
 }

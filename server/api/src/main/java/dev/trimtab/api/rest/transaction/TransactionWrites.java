@@ -1,14 +1,14 @@
 package dev.trimtab.api.rest.transaction;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
 import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
+import dev.trimtab.contract.common.ApiViolationDto;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Mistake;
@@ -23,34 +23,24 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Any number of changes as one transaction: POST of {@code /api/v1/transactions}. */
-public final class TransactionWrites {
+public record TransactionWrites(Changes changes, ChangeSets sets) {
     static final Failure MALFORMED =
             new Failure.Malformed(Path.ROOT, "an operation cannot be read; 'violations' says what is wrong with each");
 
     private static final String CHANGE_SET = "change-set";
 
-    private final Changes changes;
-    private final ChangeSets sets;
-    private final RestSettings settings;
-
-    public TransactionWrites(Changes changes, ChangeSets sets, RestSettings settings) {
-        this.changes = changes;
-        this.sets = sets;
-        this.settings = settings;
-    }
-
-    public void post(Context ctx, Principal principal) {
+    public void post(Call<?> call) {
+        Context ctx = call.ctx();
         if (ctx.header("If-Match") != null || ctx.header("If-None-Match") != null) {
             throw Json.malformed("a transaction has no tag; name the expected revisions in the body's 'revisions'");
         }
-        Query query = Query.of(ctx, WriteOptions.parametersAnd(CHANGE_SET));
-        WriteOptions options = WriteOptions.of(ctx, query, settings);
-        List<Operation> drafts = drafts(query, principal, options);
+        WriteOptions options = changes.options(call);
+        List<Operation> drafts = drafts(call.query(), call.principal(), options);
         var request = TransactionRequest.of(ctx.bodyAsBytes(), Media.ofBody(ctx).strict(), changes::checkCount);
         if (options.comment().isEmpty()) {
             options = options.commented(request.comment());
         }
-        changes.answerWithTransaction(ctx, principal, commit(principal, drafts, request, options), options);
+        changes.answerWithTransaction(call, commit(call.principal(), drafts, request, options), options);
     }
 
     /** The operations of the change set that the request is tried on; none for a request about the present configuration. */
@@ -91,19 +81,17 @@ public final class TransactionWrites {
 
     /** Everything that is wrong, in the order of the operations. */
     static ProblemException refusal(TransactionRequest request, Failure failure, List<Mistake> mistakes) {
-        List<ObjectNode> all = new ArrayList<>();
+        List<ApiViolationDto> all = new ArrayList<>();
         request.mistakes()
-                .forEach((number, reasons) -> reasons.forEach(reason -> all.add(Json.object()
-                        .put(MistakeJson.NUMBER, number)
-                        .put("rule", "malformed")
-                        .put("message", reason))));
+                .forEach((number, reasons) -> reasons.forEach(
+                        reason -> all.add(new ApiViolationDto("malformed", reason).withOperation(number))));
         List<Integer> numbers = List.copyOf(request.operations().keySet());
         List<Mistake> numbered = mistakes.stream()
                 .map(mistake -> mistake.numbered(operation -> numbers.get(operation - 1)))
                 .toList();
         all.addAll(MistakeJson.violations(numbered, request.operations()::get));
-        all.sort(Comparator.comparingInt(one -> one.path(MistakeJson.NUMBER).asInt(Integer.MAX_VALUE)));
+        all.sort(Comparator.comparingInt(one -> one.operationOr(Integer.MAX_VALUE)));
         Problem problem = Problems.of(request.mistakes().isEmpty() ? failure : MALFORMED);
-        return new ProblemException(problem.with("violations", Json.array().addAll(all)));
+        return new ProblemException(problem.with("violations", all));
     }
 }

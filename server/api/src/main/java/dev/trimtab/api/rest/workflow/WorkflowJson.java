@@ -1,9 +1,22 @@
 package dev.trimtab.api.rest.workflow;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.transaction.Changes;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.nullIfFalse;
+import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+import static dev.trimtab.api.rest.http.Dtos.word;
+
+import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.contract.common.OperationDto;
+import dev.trimtab.contract.workflows.WorkflowBranchDto;
+import dev.trimtab.contract.workflows.WorkflowDto;
+import dev.trimtab.contract.workflows.WorkflowErrorDto;
+import dev.trimtab.contract.workflows.WorkflowInstanceDto;
+import dev.trimtab.contract.workflows.WorkflowPlanDto;
+import dev.trimtab.contract.workflows.WorkflowStepDto;
+import dev.trimtab.contract.workflows.WorkflowTaskDto;
+import dev.trimtab.contract.workflows.WorkflowTransactionDto;
+import dev.trimtab.contract.workflows.WorkflowWaitingDto;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.EventFilter;
 import dev.trimtab.workflow.Outline;
@@ -12,115 +25,82 @@ import dev.trimtab.workflow.State;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflow;
 import dev.trimtab.workflow.runtime.Workflows;
-import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Workflows and their instances as JSON. */
+/** Converts workflows and their instances to the records of the API. */
 public final class WorkflowJson {
     private WorkflowJson() {}
 
-    public static ObjectNode summary(Workflow workflow) {
-        ObjectNode json = Json.object()
-                .put("name", workflow.name())
-                .put("version", workflow.version())
-                .put("title", workflow.definition().title())
-                .put("summary", workflow.definition().summary())
-                .put("enabled", workflow.enabled());
-        ArrayNode triggers = json.putArray("triggers");
-        workflow.definition().triggers().forEach(trigger -> {
+    public static WorkflowDto summary(Workflow workflow) {
+        var definition = workflow.definition();
+        List<String> triggers = new ArrayList<>();
+        definition.triggers().forEach(trigger -> {
             EventFilter.Place place = trigger.place();
             triggers.add((trigger.isOfState() ? "what backends report at " : "a change at ") + place.path() + " of "
                     + (place.target().equals("*") ? "any target" : place.target()));
         });
-        if (workflow.definition().schedule() != null) {
-            triggers.add(workflow.definition().schedule().toString());
+        if (definition.schedule() != null) {
+            triggers.add(definition.schedule().toString());
         }
-        if (!workflow.definition().warnings().isEmpty()) {
-            ArrayNode warnings = json.putArray("warnings");
-            workflow.definition().warnings().forEach(warning -> warnings.add(warning.toString()));
-        }
-        return json;
+        return new WorkflowDto(
+                        workflow.name(),
+                        workflow.version(),
+                        definition.title(),
+                        definition.summary(),
+                        workflow.enabled(),
+                        triggers)
+                .withWarnings(nullIfEmpty(each(definition.warnings(), Object::toString)));
     }
 
-    static ArrayNode outline(List<Outline> tasks) {
-        ArrayNode json = Json.array();
-        for (Outline task : tasks) {
-            ObjectNode one = json.addObject()
-                    .put("place", task.place())
-                    .put("name", task.name())
-                    .put("kind", task.kind());
-            ArrayNode next = one.putArray("next");
-            task.next().forEach(branch -> {
-                ObjectNode way = next.addObject();
-                if (branch.when() != null) {
-                    way.put("when", branch.when());
-                }
-                way.put("to", branch.to());
-            });
-            one.set("tasks", outline(task.tasks()));
-        }
-        return json;
+    static List<WorkflowTaskDto> outline(List<Outline> tasks) {
+        return each(tasks, task -> {
+            List<WorkflowBranchDto> next =
+                    each(task.next(), branch -> new WorkflowBranchDto(branch.when(), branch.to()));
+            return new WorkflowTaskDto(task.place(), task.name(), task.kind(), next, outline(task.tasks()));
+        });
     }
 
     /** One instance as a list shows it. */
-    public static ObjectNode summary(Instance instance) {
+    public static WorkflowInstanceDto summary(Instance instance) {
         State state = instance.state();
-        ObjectNode json = Json.object()
-                .put("id", instance.id())
-                .put("workflow", instance.workflow())
-                .put("version", instance.version())
-                .put("status", text(state.status()))
-                .put("by", instance.by())
-                .put("started", instance.started().toString());
-        put("ended", instance.ended(), json);
-        if (!instance.key().isEmpty()) {
-            json.put("key", instance.key());
-        }
-        if (instance.parent() != null) {
-            json.put("parent", instance.parent());
-        }
-        if (state.undoing() && !state.status().isEnd()) {
-            json.put("undoing", true);
-        }
-        if (state.pending() != null && state.status() == State.Status.RUNNING) {
-            json.set("waiting", waiting(state.pending(), instance));
-        }
-        if (state.problem() != null) {
-            json.set("error", error(state.problem()));
-        }
-        return json;
+        return new WorkflowInstanceDto(
+                        instance.id(),
+                        instance.workflow(),
+                        instance.version(),
+                        word(state.status()),
+                        instance.by(),
+                        instance.started())
+                .withEnded(instance.ended())
+                .withKey(nullIfEmpty(instance.key()))
+                .withParent(instance.parent())
+                .withUndoing(nullIfFalse(state.undoing() && !state.status().isEnd()))
+                .withWaiting(waiting(instance))
+                .withError(error(state.problem()));
     }
 
-    private static String text(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
+    private static @Nullable WorkflowErrorDto error(@Nullable Problem problem) {
+        return problem == null
+                ? null
+                : new WorkflowErrorDto(problem.type(), problem.status(), problem.title(), problem.detail());
     }
 
-    private static void put(String name, @Nullable Instant time, ObjectNode json) {
-        if (time != null) {
-            json.put(name, time.toString());
+    /** Null unless the instance runs and waits. */
+    public static @Nullable WorkflowWaitingDto waiting(Instance instance) {
+        State.Pending pending = instance.state().pending();
+        if (pending == null || instance.state().status() != State.Status.RUNNING) {
+            return null;
         }
-    }
-
-    private static ObjectNode error(Problem problem) {
-        return Json.object()
-                .put("type", problem.type())
-                .put("status", problem.status())
-                .put("title", problem.title())
-                .put("detail", problem.detail());
-    }
-
-    public static ObjectNode waiting(State.Pending pending, Instance instance) {
-        ObjectNode json = Json.object().put("since", pending.since().toString());
-        put("until", pending.effect().until(), json);
-        if (pending.effect() instanceof Effect.Approval approval) {
-            json.put("group", approval.group()).put("question", approval.question());
-            if (approval.excludesRequester()) {
-                json.put("excluded", instance.cause().requester());
-            }
-        }
-        return json.put("for", instance.pause() == null ? reason(pending.effect()) : "somebody to resume it");
+        String reason = instance.pause() == null ? reason(pending.effect()) : "somebody to resume it";
+        WorkflowWaitingDto waiting = new WorkflowWaitingDto(reason, pending.since())
+                .withUntil(pending.effect().until());
+        return pending.effect() instanceof Effect.Approval approval
+                ? waiting.withGroup(approval.group())
+                        .withQuestion(approval.question())
+                        .withExcluded(
+                                approval.excludesRequester() ? instance.cause().requester() : null)
+                : waiting;
     }
 
     private static String reason(Effect effect) {
@@ -139,61 +119,35 @@ public final class WorkflowJson {
     }
 
     /** One instance with all that it did. */
-    static ObjectNode whole(Instance instance, Workflow workflow) {
+    static WorkflowInstanceDto whole(Instance instance, Workflow workflow) {
         State state = instance.state();
-        ObjectNode json = summary(instance);
-        json.put("title", workflow.definition().title());
-        if (!state.frames().isEmpty()) {
-            State.Frame top = state.frames().getLast();
-            json.put("at", top.tasks() + "/" + top.next());
-        }
-        json.set("input", state.input());
-        if (state.status().isEnd()) {
-            json.set("output", state.data());
-        }
-        ArrayNode steps = json.putArray("steps");
-        for (State.Step step : state.steps()) {
-            ObjectNode one = steps.addObject()
-                    .put("number", step.number())
-                    .put("task", step.task())
-                    .put("began", step.began().toString())
-                    .put("ended", step.ended().toString())
-                    .put("result", text(step.result()));
-            if (step.transaction() != 0) {
-                one.put("transaction", step.transaction());
-            }
-            if (!step.note().isEmpty()) {
-                one.put("note", step.note());
-            }
-        }
-        json.set("tasks", outline(workflow.definition().outline()));
-        return json;
+        State.Frame top = state.frames().isEmpty() ? null : state.frames().getLast();
+        return summary(instance)
+                .withTitle(workflow.definition().title())
+                .withAt(top == null ? null : top.tasks() + "/" + top.next())
+                .withInput(state.input())
+                .withOutput(state.status().isEnd() ? state.data() : null)
+                .withSteps(each(state.steps(), WorkflowJson::step))
+                .withTasks(outline(workflow.definition().outline()));
     }
 
-    static ObjectNode plan(Workflows.Plan plan) {
-        ObjectNode json = Json.object().put("status", text(plan.end().status()));
-        if (plan.end().problem() != null) {
-            json.set("error", error(plan.end().problem()));
-        }
-        json.set("output", plan.end().data());
-        ArrayNode transactions = json.putArray("transactions");
-        for (Workflows.Planned planned : plan.transactions()) {
-            ArrayNode operations =
-                    transactions.addObject().put("comment", planned.comment()).putArray("operations");
-            for (Effect.Write write : planned.operations()) {
-                ObjectNode one = operations
-                        .addObject()
-                        .put("operation", write.operation())
-                        .put("target", write.target())
-                        .put("path", write.path());
-                if (write.value() != null) {
-                    one.set("value", write.value());
-                }
-            }
-        }
-        ArrayNode assumed = json.putArray("assumed");
-        plan.assumed().forEach(assumed::add);
-        Changes.addEffects(plan.effects(), json);
-        return json;
+    private static WorkflowStepDto step(State.Step step) {
+        return new WorkflowStepDto(step.number(), step.task(), step.began(), step.ended(), word(step.result()))
+                .withTransaction(nullIfZero(step.transaction()))
+                .withNote(nullIfEmpty(step.note()));
+    }
+
+    static WorkflowPlanDto plan(Workflows.Plan plan) {
+        List<WorkflowTransactionDto> transactions = each(
+                plan.transactions(),
+                one -> new WorkflowTransactionDto(one.comment(), each(one.operations(), WorkflowJson::operation)));
+        return new WorkflowPlanDto(word(plan.end().status()), transactions, List.copyOf(plan.assumed()))
+                .withError(error(plan.end().problem()))
+                .withOutput(plan.end().data())
+                .withEffects(TransactionJson.effects(plan.effects()));
+    }
+
+    private static OperationDto operation(Effect.Write write) {
+        return new OperationDto(write.operation(), write.target(), write.path(), write.value());
     }
 }

@@ -6,6 +6,7 @@ import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.contract.alarms.AlarmsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.feed.SystemSection;
@@ -138,8 +139,8 @@ public final class AlarmsFeature implements Feature {
     public void routes(RestApi api) {
         Running now = running.get();
         var resource = new AlarmResource(kernel, now.list(), now.sources(), now::advice);
-        api.routes().get("/api/v1/alarms", api.session().known(resource::list));
-        api.routes().get("/api/v1/alarms/{id}", api.session().known(resource::get));
+        api.routes().answer(AlarmsApi.LIST_ALARMS, resource::list);
+        api.routes().answer(AlarmsApi.GET_ALARM, resource::get);
     }
 
     @Override

@@ -1,16 +1,15 @@
 package dev.trimtab.feature.gitops;
 
-import static io.javalin.http.HandlerType.GET;
-import static io.javalin.http.HandlerType.POST;
-
 import dev.trimtab.access.identity.People;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
-import dev.trimtab.api.rest.http.ResourceRoutes;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.Router;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.contract.gitops.GitopsApi;
+import dev.trimtab.contract.gitops.PublicKeyDto;
+import dev.trimtab.contract.gitops.SealingKeyDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -32,7 +31,6 @@ import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.southbound.UnrestoredTargets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** Keeps configurations as files in Git: follows repositories, and writes back to them. */
@@ -104,27 +102,21 @@ public final class GitOpsFeature implements Feature {
 
     @Override
     public void routes(RestApi api) {
-        ResourceRoutes routes = api.routes();
-        SessionResource session = api.session();
-        var plans = new PlanResource(reads, gitOps, api.changes(), api.settings());
-        routes.post("/api/v1/export", session.known(plans::export));
-        routes.post("/api/v1/plans", session.known(plans::plan));
-        routes.post("/api/v1/plans/apply", session.known(plans::apply));
+        Router routes = api.routes();
+        var plans = new PlanResource(reads, gitOps, api.changes());
+        routes.answer(GitopsApi.EXPORT_FILES, plans::export);
+        routes.answer(GitopsApi.MAKE_PLAN, plans::plan);
+        routes.handle(GitopsApi.APPLY_PLAN, plans::apply);
         var repositories = new RepositoryResource(gitOps);
-        routes.get("/api/v1/repositories", session.known(repositories::list));
-        routes.post("/api/v1/repositories/{name}/sync", session.administers(repositories::sync));
-        routes.post("/api/v1/repositories/{name}/webhook", repositories::webhook);
-        routes.get("/api/v1/sealing-key", session.known(repositories::publicKey));
-        routes.add(
-                "/api/v1/sealing-key/private",
-                Map.of(
-                        GET,
-                        session.administers(repositories::privateKey),
-                        POST,
-                        session.administers(repositories::addKey)));
+        routes.answerJson(GitopsApi.LIST_REPOSITORIES, repositories::list);
+        routes.answerJson(GitopsApi.SYNC_REPOSITORY, repositories::sync);
+        routes.handle(GitopsApi.NOTIFY_REPOSITORY, call -> repositories.webhook(call.ctx()));
+        routes.answer(GitopsApi.GET_PUBLIC_KEY, _ -> new PublicKeyDto(gitOps.publicKey()));
+        routes.answer(GitopsApi.GET_SEALING_KEY, call -> new SealingKeyDto(gitOps.sealingKeys(call.principal())));
+        routes.answer(GitopsApi.ADD_SEALING_KEY, repositories::addKey);
         var recovery = new RecoveryResource(gitOps, people);
-        routes.post("/api/v1/recovery", session.administers(recovery::recover));
-        routes.post("/api/v1/targets/{target}/release", session.administers(recovery::release));
+        routes.answer(GitopsApi.RECOVER, recovery::recover);
+        routes.handle(GitopsApi.RELEASE_TARGET, recovery::release);
     }
 
     @Override

@@ -1,34 +1,33 @@
 package dev.trimtab.feature.loops;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import static dev.trimtab.api.rest.http.Dtos.each;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.transaction.ChangeSetJson;
 import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.contract.Wire;
+import dev.trimtab.contract.loops.LoopHoldDto;
+import dev.trimtab.contract.loops.LoopRefusalDto;
+import dev.trimtab.contract.reviews.ChangeSetDto;
+import dev.trimtab.contract.transactions.TransactionDto;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import io.javalin.http.Context;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** What control loops do: {@code /api/v1/loops}. Their rules and modes are configuration of the target {@code system}. */
 record LoopResource(Loops loops, History history, TransactionJson json) {
     private static final int CHANGES_MAX = 20;
 
-    void list(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ObjectNode body = Json.object();
-        ArrayNode list = body.putArray("loops");
-        loops.all(principal).forEach(loop -> list.add(summary(principal, loop)));
-        SessionResource.answer(ctx, body);
+    JsonNode list(Call<?> call) {
+        return Wire.object("loops", each(loops.all(call.principal()), loop -> summary(call.principal(), loop)));
     }
 
     private ObjectNode summary(Principal principal, Loop loop) {
@@ -36,35 +35,37 @@ record LoopResource(Loops loops, History history, TransactionJson json) {
         return summary.put("waiting", loops.waiting(principal, loop));
     }
 
-    void get(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Loop loop = loops.require(principal, ctx.pathParam("name"));
-        ObjectNode body = summary(principal, loop);
-        ArrayNode backOffs = body.putArray("holds");
-        loops.backOffs(principal, loop)
-                .forEach(backOff -> backOffs.addObject()
-                        .put("target", backOff.target().value())
-                        .put("path", backOff.path().toString())
-                        .put("by", backOff.by())
-                        .put(
-                                "until",
-                                backOff.until().truncatedTo(ChronoUnit.SECONDS).toString()));
-        ArrayNode refusals = body.putArray("refusals");
-        loops.refusals(principal, loop)
-                .forEach(refusal -> refusals.addObject()
-                        .put("time", refusal.time().toString())
-                        .put("reason", refusal.failure().reason())
-                        .put("rule", refusal.failure().rule())
-                        .put("detail", refusal.failure().detail()));
-        body.putArray("proposals")
-                .addAll(loops.proposals(principal, loop).stream()
-                        .map(ChangeSetJson::whole)
-                        .toList());
-        body.putArray("changes").addAll(changes(principal, loop));
-        SessionResource.answer(ctx, body);
+    JsonNode get(Call<?> call) {
+        Principal principal = call.principal();
+        Loop loop = loops.require(principal, call.param("name"));
+        List<LoopHoldDto> holds = each(
+                loops.backOffs(principal, loop),
+                one -> new LoopHoldDto(
+                        one.target().value(),
+                        one.path().toString(),
+                        one.by(),
+                        one.until().truncatedTo(ChronoUnit.SECONDS)));
+        List<LoopRefusalDto> refusals = each(
+                loops.refusals(principal, loop),
+                one -> new LoopRefusalDto(
+                        one.time(),
+                        one.failure().reason(),
+                        one.failure().rule(),
+                        one.failure().detail()));
+        List<ChangeSetDto> proposals = each(loops.proposals(principal, loop), ChangeSetJson::whole);
+        return summary(principal, loop)
+                .setAll(Wire.object(
+                        "holds",
+                        holds,
+                        "refusals",
+                        refusals,
+                        "proposals",
+                        proposals,
+                        "changes",
+                        changes(principal, loop)));
     }
 
-    private List<ObjectNode> changes(Principal principal, Loop loop) {
+    private List<TransactionDto> changes(Principal principal, Loop loop) {
         Optional<TargetId> only =
                 loop.targets().stream().findFirst().filter(_ -> loop.targets().size() == 1);
         var filter = new HistoryFilter(only, Path.ROOT, loop.name(), Instant.MIN, Instant.MAX);
@@ -74,9 +75,7 @@ record LoopResource(Loops loops, History history, TransactionJson json) {
                 .toList();
     }
 
-    void release(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        loops.release(principal, loops.require(principal, ctx.pathParam("name")));
-        ctx.status(204);
+    void release(Call<?> call) {
+        loops.release(call.principal(), loops.require(call.principal(), call.param("name")));
     }
 }

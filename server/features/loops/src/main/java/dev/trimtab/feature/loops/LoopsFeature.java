@@ -3,8 +3,7 @@ package dev.trimtab.feature.loops;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
-import dev.trimtab.api.rest.http.ResourceRoutes;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.contract.loops.LoopsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.StopValue;
@@ -63,12 +62,10 @@ public final class LoopsFeature implements Feature {
 
     @Override
     public void routes(RestApi api) {
-        ResourceRoutes routes = api.routes();
-        SessionResource session = api.session();
         var resource = new LoopResource(loops, history, api.json());
-        routes.get("/api/v1/loops", session.known(resource::list));
-        routes.get("/api/v1/loops/{name}", session.known(resource::get));
-        routes.post("/api/v1/loops/{name}/release", session.administers(resource::release));
+        api.routes().answerJson(LoopsApi.LIST_LOOPS, resource::list);
+        api.routes().answerJson(LoopsApi.GET_LOOP, resource::get);
+        api.routes().handle(LoopsApi.RELEASE_LOOP, resource::release);
     }
 
     @Override

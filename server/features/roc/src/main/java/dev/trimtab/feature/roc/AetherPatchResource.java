@@ -1,6 +1,7 @@
 package dev.trimtab.feature.roc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.data.OtherVersionWrites;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.RestSettings;
@@ -19,7 +20,6 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
-import io.javalin.http.Context;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -59,12 +59,13 @@ public final class AetherPatchResource {
         this.settings = settings;
     }
 
-    public void patch(Context ctx, Principal principal) {
-        JsonNode body = Json.read(ctx.bodyAsBytes());
+    public void patch(Call<?> call) {
+        Principal principal = call.principal();
+        JsonNode body = Json.read(call.ctx().bodyAsBytes());
         requireKnown(body, MEMBERS, "the patch");
         JsonNode extensions = body.path("Extensions");
         requireKnown(extensions, EXTENSIONS, "Extensions");
-        WriteOptions options = options(ctx, extensions);
+        WriteOptions options = options(call, extensions);
         Map<TargetId, ModelId> versions = new HashMap<>();
         Map<TargetId, AetherPatch> patches = patches(principal, body, versions);
         List<Operation> operations = patches.values().stream()
@@ -72,7 +73,7 @@ public final class AetherPatchResource {
                 .toList();
         var request = new Changes.Request(principal, operations, Map.of(), options);
         patches.forEach((target, patch) -> failIfInvalid(target, patch.violations(), request, versions));
-        changes.answer(ctx, principal, writes.commit(request, versions), options, 200);
+        changes.answer(call.ctx(), principal, writes.commit(request, versions), options, 200);
     }
 
     /** What is wrong with identifiers is told with everything else that is wrong, which a dry run finds. */
@@ -104,8 +105,8 @@ public final class AetherPatchResource {
     }
 
     /** Strategy 1 is synchronous; the change's name is its comment. */
-    private WriteOptions options(Context ctx, JsonNode extensions) {
-        WriteOptions options = WriteOptions.of(ctx, settings);
+    private WriteOptions options(Call<?> call, JsonNode extensions) {
+        WriteOptions options = changes.options(call);
         if (options.comment().isEmpty()) {
             options = options.commented(extensions.path("change-name-100").asText(""));
         }

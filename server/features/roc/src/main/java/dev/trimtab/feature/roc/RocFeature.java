@@ -2,28 +2,27 @@ package dev.trimtab.feature.roc;
 
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.ResourceRoutes;
-import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.api.rest.model.ApiDocuments;
+import dev.trimtab.api.rest.Router;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.model.CommonApi;
+import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.NodeUrls;
-import dev.trimtab.api.rest.node.SystemState;
-import dev.trimtab.api.rest.target.TargetResource;
+import dev.trimtab.contract.Endpoint;
+import dev.trimtab.contract.roc.RocApi;
+import dev.trimtab.contract.roc.TargetNameDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.queries.pick.PickService;
 import dev.trimtab.southbound.BackendService;
 import dev.trimtab.southbound.Backends;
-import io.javalin.http.Context;
 import io.javalin.http.Handler;
 import io.javalin.http.HandlerType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The routes of Aether's ROC. Each is there twice: at the root, and below {@link #ROOT}, where answers have the forms that ROC's
@@ -42,33 +41,29 @@ public record RocFeature(
     @Override
     public void routes(RestApi api) {
         api.use(new RocDialect(new RocValues(api.configurations(), picks)));
-        ResourceRoutes routes = api.routes();
-        SessionResource session = api.session();
-        Handler patch =
-                session.known(new AetherPatchResource(api.configurations(), api.changes(), api.settings())::patch);
-        Handler targets =
-                session.known(new TargetResource(api.configurations(), new SystemState(kernel.reads()))::names);
-        var transactions = new RocTransactions(history, backends);
-        var documents = new ApiDocuments(kernel.models());
-        for (String base : List.of("", ROOT)) {
-            routes.add(
-                    base + "/aether-roc-api",
-                    Map.of(HandlerType.PATCH, base.isEmpty() ? patch : RocTransactions.answeringId(patch)));
-            routes.get(base + "/targets", targets);
-            routes.get(base + "/transactions", session.known(transactions::list));
-            routes.post(
-                    base + "/sdcore/synchronize/{service}",
-                    session.administers(new RocSynchronize(kernel.reads(), backends, backendService)::post));
-            routes.get(
-                    base + "/spec",
-                    session.known((ctx, _) -> document(ctx, documents, "aether-top-level-openapi3.yaml")));
-            routes.get(
-                    base + "/spec/{document}",
-                    session.known((ctx, _) -> document(ctx, documents, ctx.pathParam("document"))));
-            DOCUMENTS
-                    .keySet()
-                    .forEach(name ->
-                            routes.get(base + "/" + name, session.known((ctx, _) -> document(ctx, documents, name))));
+        Router routes = api.routes();
+        var patches = new AetherPatchResource(api.configurations(), api.changes(), api.settings());
+        Handler patch = routes.handle(RocApi.PATCH_AETHER, patches::patch);
+        Map<Endpoint<?, ?>, Handler> aliases = Map.of(
+                RocApi.PATCH_AETHER, RocTransactions.answeringId(patch),
+                RocApi.LIST_TARGET_NAMES,
+                        routes.answer(RocApi.LIST_TARGET_NAMES, call -> names(call, api.configurations())),
+                RocApi.LIST_AETHER_TRANSACTIONS,
+                        routes.answer(RocApi.LIST_AETHER_TRANSACTIONS, new RocTransactions(history, backends)::list),
+                RocApi.SYNCHRONIZE_AETHER,
+                        routes.answer(
+                                RocApi.SYNCHRONIZE_AETHER,
+                                new RocSynchronize(kernel.reads(), backends, backendService)::post),
+                RocApi.GET_AETHER_SPEC,
+                        routes.handle(
+                                RocApi.GET_AETHER_SPEC, call -> document(call, api, "aether-top-level-openapi3.yaml")),
+                RocApi.GET_AETHER_DOCUMENT,
+                        routes.handle(RocApi.GET_AETHER_DOCUMENT, call -> document(call, api, call.param("document"))));
+        aliases.forEach((endpoint, handler) -> routes.alias(ROOT + endpoint.route(), endpoint, handler));
+        for (String name : DOCUMENTS.keySet()) {
+            Handler handler = routes.checked(RocApi.GET_AETHER_SPEC, call -> document(call, api, name));
+            routes.alias("/" + name, RocApi.GET_AETHER_SPEC, handler);
+            routes.alias(ROOT + "/" + name, RocApi.GET_AETHER_SPEC, handler);
         }
         Map<HandlerType, Handler> ofRoc = new HashMap<>(api.nodes(NodeUrls.OF_MODEL));
         ofRoc.replaceAll((method, handler) -> belowRoot(
@@ -79,6 +74,15 @@ public record RocFeature(
         routes.add(ROOT + "/aether/{version}/{target}/<path>", ofRoc);
     }
 
+    private static List<TargetNameDto> names(Call<?> call, Configurations configurations) {
+        return Stream.concat(
+                        configurations.all(call.query(), call.principal()).stream()
+                                .map(target -> target.view().snapshot().target()),
+                        configurations.loading(call.principal()).stream())
+                .map(target -> new TargetNameDto(target.value()))
+                .toList();
+    }
+
     private static Handler belowRoot(Handler handler) {
         return ctx -> {
             ctx.attribute(NodeUrls.PREFIX, ROOT);
@@ -86,15 +90,14 @@ public record RocFeature(
         };
     }
 
-    private static void document(Context ctx, ApiDocuments documents, String name) {
-        Query.of(ctx, Set.of());
+    private static void document(Call<?> call, RestApi api, String name) {
         String url = DOCUMENTS.get(name);
         if (url == null) {
             throw new Failure.NotFound(
                             "there is no document " + name + "; there are " + new TreeSet<>(DOCUMENTS.keySet()))
                     .asException();
         }
-        boolean wantsYaml = String.valueOf(ctx.header("Accept")).contains("yaml");
-        documents.send(ctx, wantsYaml ? url.replaceFirst("json$", "yaml") : url);
+        boolean wantsYaml = String.valueOf(call.ctx().header("Accept")).contains("yaml");
+        api.documents().send(call.ctx(), wantsYaml ? url.replaceFirst("json$", "yaml") : url);
     }
 }

@@ -1,8 +1,7 @@
 package dev.trimtab.feature.roc;
 
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.contract.roc.AetherSynchronizationDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
@@ -10,9 +9,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.BackendService;
 import dev.trimtab.southbound.Backends;
-import io.javalin.http.Context;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -22,8 +19,8 @@ import java.util.stream.Collectors;
  */
 public record RocSynchronize(ReadService reads, Backends backends, BackendService backendService) {
 
-    public void post(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
+    public AetherSynchronizationDto post(Call<?> call) {
+        Principal principal = call.principal();
         List<TargetId> enterprises = reads.all(principal, Action.READ).stream()
                 .filter(target -> target.model().id().name().equals("aether"))
                 .map(target -> target.view().snapshot().target())
@@ -38,7 +35,6 @@ public record RocSynchronize(ReadService reads, Backends backends, BackendServic
         }
         driven.forEach(target -> backendService.correct(principal, target));
         String names = driven.stream().map(TargetId::value).collect(Collectors.joining(", "));
-        ctx.contentType(Media.JSON.type())
-                .result(Json.bytes(Json.object().put("response", "synchronization has begun for " + names)));
+        return new AetherSynchronizationDto("synchronization has begun for " + names);
     }
 }

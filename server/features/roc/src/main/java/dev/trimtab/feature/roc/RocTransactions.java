@@ -1,12 +1,14 @@
 package dev.trimtab.feature.roc;
 
+import static dev.trimtab.api.rest.http.Dtos.each;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.transaction.TransactionResource;
-import dev.trimtab.core.authz.Principal;
+import dev.trimtab.contract.Wire;
+import dev.trimtab.contract.roc.AetherTransactionDto;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
@@ -19,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /** Transactions in the form of Aether's ROC. Their {@code id} is their number as a string. */
 public record RocTransactions(History history, Backends backends) {
@@ -36,32 +37,30 @@ public record RocTransactions(History history, Backends backends) {
     }
 
     /** {@code GET /transactions}: the newest ones, oldest first. The header {@code Link} leads to those before. */
-    public void list(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("before"));
-        long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
-        History.Page page = history.pageWithEdits(principal, HistoryFilter.ALL, before, History.PAGE_MAX);
-        ArrayNode list = Json.array();
-        page.entries().reversed().forEach(entry -> list.add(json(entry)));
+    public List<AetherTransactionDto> list(Call<?> call) {
+        Context ctx = call.ctx();
+        long before = call.query().number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        History.Page page = history.pageWithEdits(call.principal(), HistoryFilter.ALL, before, History.PAGE_MAX);
+
         page.next().ifPresent(next -> ctx.header("Link", "<" + ctx.path() + "?before=" + next + ">; rel=\"next\""));
-        ctx.contentType(Media.JSON.type()).result(Json.bytes(list));
+        return each(page.entries().reversed(), this::dto);
     }
 
-    private ObjectNode json(History.Entry entry) {
+    private AetherTransactionDto dto(History.Entry entry) {
         var transaction = entry.transaction();
         String id = Long.toString(transaction.index());
-        String time = transaction.time().toString();
-        ObjectNode json =
-                Json.object().put("id", id).put("index", transaction.index()).put("username", transaction.principal());
-        json.putObject("meta").put("key", id).put("created", time).put("updated", time);
-        status(entry, json.putObject("status"));
-        ArrayNode changes = json.putObject("details").putArray("change");
+        ObjectNode meta = Wire.object("key", id, "created", transaction.time(), "updated", transaction.time());
+        ObjectNode status = Json.object();
+        status(entry, status);
+        ObjectNode details = Json.object();
+        ArrayNode changes = details.putArray("change");
         transaction.targets().forEach((target, change) -> {
             ArrayNode values =
                     changes.addObject().put("target-name", target.value()).putArray("path-values");
             // The text of a model can have many megabytes, and ROC has no such target.
             change.edits().forEach(edit -> add(edit, !target.equals(TargetId.SYSTEM), values));
         });
-        return json;
+        return new AetherTransactionDto(id, transaction.index(), transaction.principal(), meta, status, details);
     }
 
     private static void add(Edit edit, boolean withValue, ArrayNode values) {

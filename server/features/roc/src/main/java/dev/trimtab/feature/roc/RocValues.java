@@ -16,6 +16,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.queries.pick.PickService;
 import io.javalin.http.Context;
+import java.util.Set;
 
 /** {@code .../values} below the URL of a leaf, or of an entry for its one key: the values that the model allows there. */
 public record RocValues(Configurations configurations, PickService picks) {
@@ -35,7 +36,7 @@ public record RocValues(Configurations configurations, PickService picks) {
     }
 
     private void answer(Context ctx, Principal principal, FailureException unknown) {
-        Query query = Query.of(ctx, Configurations.OF_ALL);
+        Query query = Query.of(ctx, Set.of("change-set"));
         ModelRequest request = ModelRequest.of(
                 ctx,
                 NodeUrls.OF_VALUES,

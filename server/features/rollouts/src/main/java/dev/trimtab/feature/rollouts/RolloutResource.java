@@ -1,148 +1,108 @@
 package dev.trimtab.feature.rollouts;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Body;
-import dev.trimtab.api.rest.http.Json;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+import static dev.trimtab.api.rest.http.Dtos.word;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.api.rest.workflow.WorkflowJson;
 import dev.trimtab.api.rest.workflow.WorkflowResource;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.workflow.State;
+import dev.trimtab.contract.rollouts.NewRolloutDto;
+import dev.trimtab.contract.rollouts.RolloutAbortDto;
+import dev.trimtab.contract.rollouts.RolloutClusterDto;
+import dev.trimtab.contract.rollouts.RolloutDto;
+import dev.trimtab.contract.rollouts.RolloutListDto;
+import dev.trimtab.contract.rollouts.RolloutPauseDto;
+import dev.trimtab.contract.rollouts.RolloutWaveDto;
+import dev.trimtab.contract.rollouts.RolloutsApi;
+import dev.trimtab.contract.workflows.ReasonDto;
 import dev.trimtab.workflow.runtime.Instance;
-import io.javalin.http.Context;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 
 /** {@code /api/v1/rollouts}. */
-public final class RolloutResource {
+public record RolloutResource(Rollouts rollouts) {
     private static final int LIMIT_MAX = 1000;
 
-    private final Rollouts rollouts;
-
-    public RolloutResource(Rollouts rollouts) {
-        this.rollouts = rollouts;
-    }
-
     /** The newest first, without their waves. */
-    public void list(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("target", "deployment", "limit"));
+    public RolloutListDto list(Call<?> call) {
+        Query query = call.query();
         long limit = query.number("limit", 1, LIMIT_MAX, 100);
-        List<Progress> found = rollouts.list(principal, query.text("target"), query.text("deployment"));
-        ObjectNode body = Json.object().put("total", found.size());
-        ArrayNode all = body.putArray("rollouts");
-        found.stream().limit(limit).forEach(one -> all.add(summary(one)));
-        WorkflowResource.answer(ctx, body);
+        List<Progress> found = rollouts.list(call.principal(), query.text("target"), query.text("deployment"));
+        return new RolloutListDto(
+                found.size(),
+                found.stream().limit(limit).map(RolloutResource::summary).toList());
     }
 
-    public void start(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("target", "deployment", "version", "downgrade"));
-        var request = new Rollouts.Request(
-                body.requiredText("target"),
-                body.requiredText("deployment"),
-                body.requiredText("version"),
-                body.truth("downgrade").orElse(false));
-        String key = ctx.header("Idempotency-Key");
-        Progress started = rollouts.start(principal, request, key == null || key.isEmpty() ? null : key)
+    public RolloutDto start(Call<NewRolloutDto> call) {
+        NewRolloutDto body = call.body();
+        var request = new Rollouts.Request(body.target(), body.deployment(), body.version(), body.downgradeOr(false));
+        String key = call.ctx().header("Idempotency-Key");
+        Progress started = rollouts.start(call.principal(), request, key == null ? null : nullIfEmpty(key))
                 .orElseThrow(WorkflowResource::keyReused);
-        RequestAudit.note(ctx, "instance " + started.instance().id());
-        ctx.status(201)
-                .header("Location", "/api/v1/rollouts/" + started.instance().id());
-        answer(ctx, principal, started);
+        RequestAudit.note(call.ctx(), "instance " + started.instance().id());
+        call.ctx()
+                .header(
+                        "Location",
+                        RolloutsApi.GET_ROLLOUT.url(started.instance().id()));
+        return whole(call, started);
     }
 
-    public void get(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        answer(ctx, principal, rollouts.require(principal, ctx.pathParam("id")));
+    public RolloutDto get(Call<?> call) {
+        return whole(call, rollouts.require(call.principal(), call.param("id")));
     }
 
-    public void pause(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        String reason = Body.of(ctx, Set.of("reason")).text("reason").orElse("");
-        answer(ctx, principal, rollouts.pause(principal, ctx.pathParam("id"), reason));
+    public RolloutDto pause(Call<ReasonDto> call) {
+        String reason = call.body().reason();
+        return whole(call, rollouts.pause(call.principal(), call.param("id"), reason));
     }
 
-    public void resume(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        answer(ctx, principal, rollouts.resume(principal, ctx.pathParam("id")));
+    public RolloutDto resume(Call<?> call) {
+        return whole(call, rollouts.resume(call.principal(), call.param("id")));
     }
 
-    public void abort(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        Body body = Body.of(ctx, Set.of("reason", "goBack"));
-        answer(
-                ctx,
-                principal,
-                rollouts.abort(
-                        principal,
-                        ctx.pathParam("id"),
-                        body.truth("goBack").orElse(true),
-                        body.text("reason").orElse("")));
+    public RolloutDto abort(Call<RolloutAbortDto> call) {
+        RolloutAbortDto body = call.body();
+        return whole(call, rollouts.abort(call.principal(), call.param("id"), body.goBackOr(true), body.reason()));
     }
 
-    private void answer(Context ctx, Principal principal, Progress progress) {
-        ObjectNode json = summary(progress);
-        ArrayNode waves = json.putArray("waves");
-        for (Progress.Wave wave : rollouts.waves(principal, progress)) {
-            ArrayNode clusters = waves.addObject()
-                    .put("name", wave.name())
-                    .put("status", text(wave.status()))
-                    .putArray("clusters");
-            wave.clusters().forEach(member -> write(member, clusters.addObject()));
-        }
-        WorkflowResource.answer(ctx, json);
+    private RolloutDto whole(Call<?> call, Progress progress) {
+        return summary(progress).withWaves(each(rollouts.waves(call.principal(), progress), RolloutResource::wave));
     }
 
-    private static ObjectNode summary(Progress progress) {
+    private static RolloutDto summary(Progress progress) {
         Instance instance = progress.instance();
-        ObjectNode json = Json.object().put("id", instance.id());
-        List.of("target", "deployment", "version").forEach(name -> json.put(name, progress.requested(name)));
-        json.put("status", text(progress.status()))
-                .put("by", instance.by())
-                .put("started", instance.started().toString());
-        if (instance.ended() != null) {
-            json.put("ended", instance.ended().toString());
-        }
-        json.put("wave", progress.rollout().map(Rollout::wave).orElse(0))
-                .put(
-                        "waveCount",
-                        progress.rollout()
-                                .map(rollout -> rollout.waves().size())
-                                .orElse(0));
-        progress.rollout().ifPresent(rollout -> json.put("fromVersion", rollout.from()));
-        progress.message().ifPresent(message -> json.put("message", message));
-        State.Pending pending = instance.state().pending();
-        if (pending != null && instance.state().status() == State.Status.RUNNING) {
-            json.set("waiting", WorkflowJson.waiting(pending, instance));
-        }
         Instance.Pause pause = instance.pause();
-        if (pause != null) {
-            json.putObject("pause")
-                    .put("by", pause.by())
-                    .put("reason", pause.reason())
-                    .put("since", pause.since().toString());
-        }
-        return json;
+        return new RolloutDto(
+                        instance.id(),
+                        progress.requested("target"),
+                        progress.requested("deployment"),
+                        progress.requested("version"),
+                        word(progress.status()),
+                        instance.by(),
+                        instance.started(),
+                        progress.rollout().map(Rollout::wave).orElse(0),
+                        progress.rollout().map(one -> one.waves().size()).orElse(0))
+                .withEnded(instance.ended())
+                .withFromVersion(progress.rollout().map(Rollout::from).orElse(null))
+                .withMessage(progress.message().orElse(null))
+                .withWaiting(WorkflowJson.waiting(instance))
+                .withPause(pause == null ? null : new RolloutPauseDto(pause.by(), pause.reason(), pause.since()));
     }
 
-    private static void write(Progress.Member member, ObjectNode json) {
-        json.put("name", member.name()).put("standing", text(member.standing()));
+    private static RolloutWaveDto wave(Progress.Wave wave) {
+        return new RolloutWaveDto(wave.name(), word(wave.status()), each(wave.clusters(), RolloutResource::cluster));
+    }
+
+    private static RolloutClusterDto cluster(Progress.Member member) {
+        var cluster = new RolloutClusterDto(member.name(), word(member.standing()))
+                .withMessage(nullIfEmpty(member.message()));
         Cluster live = member.live();
-        if (live != null) {
-            json.put("wantedVersion", live.wanted()).put("health", live.health());
-            if (!live.running().isEmpty()) {
-                json.put("runningVersion", live.running());
-            }
-        }
-        if (!member.message().isEmpty()) {
-            json.put("message", member.message());
-        }
-    }
-
-    private static String text(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return live == null
+                ? cluster
+                : cluster.withWantedVersion(live.wanted())
+                        .withHealth(live.health())
+                        .withRunningVersion(nullIfEmpty(live.running()));
     }
 }

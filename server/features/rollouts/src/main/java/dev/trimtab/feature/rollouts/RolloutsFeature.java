@@ -1,13 +1,10 @@
 package dev.trimtab.feature.rollouts;
 
-import static io.javalin.http.HandlerType.GET;
-import static io.javalin.http.HandlerType.POST;
-
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
-import dev.trimtab.api.rest.http.ResourceRoutes;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.Router;
+import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.resume.UnfinishedWork;
@@ -17,7 +14,6 @@ import dev.trimtab.workflow.runtime.Workflows;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -53,16 +49,14 @@ public final class RolloutsFeature implements Feature {
 
     @Override
     public void routes(RestApi api) {
-        ResourceRoutes routes = api.routes();
-        SessionResource session = api.session();
+        Router routes = api.routes();
         var rollouts = new RolloutResource(all);
-        routes.add(
-                "/api/v1/rollouts",
-                Map.of(GET, session.known(rollouts::list), POST, session.administers(rollouts::start)));
-        routes.get("/api/v1/rollouts/{id}", session.known(rollouts::get));
-        routes.post("/api/v1/rollouts/{id}/pause", session.administers(rollouts::pause));
-        routes.post("/api/v1/rollouts/{id}/resume", session.administers(rollouts::resume));
-        routes.post("/api/v1/rollouts/{id}/abort", session.administers(rollouts::abort));
+        routes.answer(RolloutsApi.LIST_ROLLOUTS, rollouts::list);
+        routes.answer(RolloutsApi.START_ROLLOUT, rollouts::start);
+        routes.answer(RolloutsApi.GET_ROLLOUT, rollouts::get);
+        routes.answer(RolloutsApi.PAUSE_ROLLOUT, rollouts::pause);
+        routes.answer(RolloutsApi.RESUME_ROLLOUT, rollouts::resume);
+        routes.answer(RolloutsApi.ABORT_ROLLOUT, rollouts::abort);
     }
 
     @Override

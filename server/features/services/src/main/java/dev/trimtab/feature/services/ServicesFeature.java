@@ -4,6 +4,7 @@ import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.contract.services.ServicesApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -73,7 +74,8 @@ public final class ServicesFeature implements Feature {
 
     @Override
     public void routes(RestApi api) {
-        resource.addTo(api);
+        api.routes().answer(ServicesApi.LIST_SERVICES, resource::list);
+        api.routes().answer(ServicesApi.LIST_SERVICE_INSTANCES, resource::instances);
     }
 
     @Override

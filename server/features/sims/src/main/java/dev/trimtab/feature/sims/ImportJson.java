@@ -1,10 +1,16 @@
 package dev.trimtab.feature.sims;
 
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.word;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.sims.SimCountsDto;
+import dev.trimtab.contract.sims.SimImportDto;
+import dev.trimtab.contract.sims.SimRowDto;
 import dev.trimtab.feature.sims.ImportPlan.Entry;
 import dev.trimtab.feature.sims.ImportPlan.Outcome;
 import dev.trimtab.feature.sims.file.Card;
@@ -15,10 +21,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 
 /** An import as the value that is merged into the site, and as its summary, which has no secrets. */
 record ImportJson(SimFile file, ImportPlan cards, DevicePlan devices, ImportOptions options) {
@@ -75,47 +80,48 @@ record ImportJson(SimFile file, ImportPlan cards, DevicePlan devices, ImportOpti
         }
     }
 
-    ObjectNode summary() {
-        ObjectNode summary = Json.object().put("format", file.format());
-        ObjectNode counts = summary.putObject("cards");
-        for (Outcome outcome : Outcome.values()) {
-            counts.put(
-                    word(outcome),
-                    cards.entries().stream()
-                            .filter(entry -> entry.outcome() == outcome)
-                            .count());
-        }
-        summary.put(
-                "with-keys",
-                cards.entries().stream()
-                        .filter(entry -> entry.card().has(Field.K))
-                        .count());
-        summary.put("new-devices", devices.made()).put("new-members", devices.joining());
-        file.dropped().forEach(summary.putArray("dropped")::add);
-        file.notes().forEach(summary.putArray("notes")::add);
-        ArrayNode rows = summary.putArray("rows");
+    SimImportDto summary(ApiChangeDto change) {
+        var counts = new SimCountsDto(
+                count(Outcome.NEW),
+                count(Outcome.CHANGED),
+                count(Outcome.UNCHANGED),
+                count(Outcome.HIDDEN),
+                count(Outcome.RETIRED));
+        int withKeys = (int) cards.entries().stream()
+                .filter(entry -> entry.card().has(Field.K))
+                .count();
         // Changes of existing cards come first: they are the ones to check.
-        cards.entries().stream()
+        List<SimRowDto> rows = cards.entries().stream()
                 .sorted(Comparator.comparing(entry -> entry.outcome() != Outcome.CHANGED))
                 .limit(LISTED_MAX)
-                .forEach(entry -> rows.add(row(entry)));
-        return summary;
+                .map(this::row)
+                .toList();
+        return new SimImportDto(
+                change,
+                file.format(),
+                counts,
+                withKeys,
+                devices.made(),
+                devices.joining(),
+                List.copyOf(file.dropped()),
+                List.copyOf(file.notes()),
+                rows);
     }
 
-    private ObjectNode row(Entry entry) {
+    private int count(Outcome outcome) {
+        return (int) cards.entries().stream()
+                .filter(entry -> entry.outcome() == outcome)
+                .count();
+    }
+
+    private SimRowDto row(Entry entry) {
         Card card = entry.card();
-        ObjectNode row =
-                Json.object().put("line", card.line()).put("sim-id", entry.id()).put("outcome", word(entry.outcome()));
-        Optional.ofNullable(card.get(Field.IMSI)).ifPresent(imsi -> row.put("imsi", imsi));
-        Optional.ofNullable(card.get(Field.ICCID)).ifPresent(iccid -> row.put("iccid", iccid));
-        Optional.ofNullable(devices.devices().get(entry.id())).ifPresent(device -> row.put("device", device));
-        ArrayNode secrets = row.putArray("secrets");
-        SiteCards.SECRETS.stream().filter(card::has).map(Field::title).forEach(secrets::add);
-        entry.changes().stream().map(Field::title).forEach(row.putArray("changes")::add);
-        return row;
-    }
-
-    private static String word(Outcome outcome) {
-        return outcome.name().toLowerCase(Locale.ROOT);
+        List<String> secrets =
+                SiteCards.SECRETS.stream().filter(card::has).map(Field::title).toList();
+        return new SimRowDto(
+                        card.line(), entry.id(), word(entry.outcome()), secrets, each(entry.changes(), Field::title))
+                .withImsi(card.get(Field.IMSI))
+                .withIccid(card.get(Field.ICCID))
+                .withDevice(devices.devices().get(entry.id()));
     }
 }

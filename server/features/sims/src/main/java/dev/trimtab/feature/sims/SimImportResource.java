@@ -1,15 +1,13 @@
 package dev.trimtab.feature.sims;
 
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.core.authz.Action;
-import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
@@ -30,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code POST /api/v1/targets/{target}/sims/import}: the body is a vendor's file, and becomes one transaction. */
-final class SimImportResource {
+record SimImportResource(ReadService reads, Changes changes) {
 
     /** A header, because URLs end up in logs. */
     private static final String OP = "Trimtab-Sim-Op";
@@ -40,43 +38,32 @@ final class SimImportResource {
     /** How often the import is planned anew because somebody else changed the target meanwhile. */
     private static final int ATTEMPTS = 3;
 
-    private final ReadService reads;
-    private final Changes changes;
-    private final RestSettings settings;
-
-    SimImportResource(ReadService reads, Changes changes, RestSettings settings) {
-        this.reads = reads;
-        this.changes = changes;
-        this.settings = settings;
-    }
-
-    void post(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, WriteOptions.parametersAnd("site", "devices", "group", "status"));
-        WriteOptions given = WriteOptions.of(ctx, query, settings);
+    void post(Call<?> call) {
+        Query query = call.query();
+        WriteOptions given = changes.options(call);
         WriteOptions write = given.comment().isEmpty() ? given.commented("import of SIM cards") : given;
-        TargetId target = ModelRequest.target(ctx.pathParam("target"));
+        TargetId target = call.target();
         String site = query.text("site");
         if (site == null || site.isEmpty() || site.equals(PathElement.ANY)) {
             throw Json.malformed("query parameter 'site' is missing: the site that gets the cards");
         }
-        ImportOptions options = options(ctx, query);
-        VisibleTarget visible = reads.read(principal, Action.READ, target);
-        byte[] body = body(ctx);
+        ImportOptions options = options(call.ctx(), query);
+        VisibleTarget visible = reads.read(call.principal(), Action.READ, target);
+        byte[] body = body(call.ctx());
         for (int attempt = 1; ; attempt++) {
             try {
-                run(ctx, principal, new SiteCards(visible, site), SimFile.read(body), options, write);
+                run(call, new SiteCards(visible, site), SimFile.read(body), options, write);
                 return;
             } catch (FailureException e) {
                 if (!(e.failure() instanceof Failure.Conflict) || attempt == ATTEMPTS) {
                     throw e;
                 }
-                visible = reads.read(principal, Action.READ, target);
+                visible = reads.read(call.principal(), Action.READ, target);
             }
         }
     }
 
-    private void run(
-            Context ctx, Principal principal, SiteCards site, SimFile file, ImportOptions options, WriteOptions write) {
+    private void run(Call<?> call, SiteCards site, SimFile file, ImportOptions options, WriteOptions write) {
         requireNoFaults(file, site); // the plan would only repeat them
         var cards = new ImportPlan(file, site, options);
         var json = new ImportJson(file, cards, new DevicePlan(file, cards, site, options), options);
@@ -87,7 +74,7 @@ final class SimImportResource {
         CommitResult result;
         try {
             result = changes.commit(
-                    new Changes.Request(principal, operations, Map.of(site.id(), site.revision()), write));
+                    new Changes.Request(call.principal(), operations, Map.of(site.id(), site.revision()), write));
         } catch (FailureException e) {
             if (e.failure() instanceof Failure.Invalid invalid) {
                 locate(invalid.violations(), cards, file.faults());
@@ -95,7 +82,7 @@ final class SimImportResource {
             }
             throw e;
         }
-        changes.answerWithSummary(ctx, principal, result, write, json.summary());
+        Changes.send(call.ctx(), json.summary(changes.summarized(call, result, write)));
     }
 
     /** Names the line of each card that breaks the model. */

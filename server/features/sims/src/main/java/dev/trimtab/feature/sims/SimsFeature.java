@@ -3,10 +3,10 @@ package dev.trimtab.feature.sims;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
+import dev.trimtab.contract.sims.SimsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.log.history.SecretHolder;
 import dev.trimtab.core.port.action.Actions;
-import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.feature.sims.erasure.Erasures;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changeset.ChangeSets;
@@ -27,11 +27,7 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
 
     @Override
     public void routes(RestApi api) {
-        var imports = new SimImportResource(kernel.reads(), api.changes(), api.settings());
-        api.routes()
-                .post(
-                        "/api/v1/targets/{target}/sims/import",
-                        api.session().guarded(AuditEvent.Action.CHANGE, imports::post));
+        api.routes().handle(SimsApi.IMPORT_SIM_CARDS, new SimImportResource(kernel.reads(), api.changes())::post);
     }
 
     @Override

@@ -2,12 +2,9 @@ package dev.trimtab.feature.telemetry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Media;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.contract.telemetry.ProxyCallerDto;
+import dev.trimtab.contract.telemetry.ScrapeGroupDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -15,17 +12,13 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.telemetry.dial.Dials;
-import dev.trimtab.feature.telemetry.dial.ScrapeTarget;
 import dev.trimtab.instruments.Instruments;
 import dev.trimtab.instruments.metrics.Metrics;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import io.javalin.http.Context;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 
 /** What Prometheus, and a proxy in front of it, ask the server. */
 record MonitoringResource(Kernel kernel, Instruments instruments, Dials dials) {
@@ -33,40 +26,35 @@ record MonitoringResource(Kernel kernel, Instruments instruments, Dials dials) {
     private static final int ENTERPRISES_CHARS_MAX = 3000;
 
     /** {@code GET /metrics}. Its labels name targets, workflows, loops and dials. */
-    void metrics(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
+    void metrics(Call<?> call) {
+        Principal principal = call.principal();
         PolicyDecision reader = kernel.authorizer().decide(principal, Action.READ, TargetId.SYSTEM);
         if (!reader.allows(Path.parse("/system/targets"))) {
             throw new Failure.Denied(principal.subject()
                             + " may not read the metrics; they need the right to read /system/targets")
                     .asException();
         }
-        ctx.header("Cache-Control", "no-store")
+        call.ctx()
+                .header("Cache-Control", "no-store")
                 .contentType(Metrics.CONTENT_TYPE)
                 .result(instruments.metrics().scrape());
     }
 
     /** {@code GET /api/v1/service-discovery}, in the form of Prometheus' {@code http_sd_configs}. */
-    void discovery(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ArrayNode groups = Json.array();
-        for (VisibleTarget target : kernel.reads().all(principal, Action.READ)) {
-            for (ScrapeTarget scraped : dials.scrapeTargets(target)) {
-                ObjectNode group = groups.addObject();
-                group.putArray("targets").add(scraped.address());
-                scraped.labels().forEach(group.putObject("labels")::put);
-            }
-        }
-        ctx.header("Cache-Control", "no-store").contentType(Media.JSON.type()).result(Json.bytes(groups));
+    List<ScrapeGroupDto> discovery(Call<?> call) {
+        return kernel.reads().all(call.principal(), Action.READ).stream()
+                .flatMap(target -> dials.scrapeTargets(target).stream())
+                .map(scraped -> new ScrapeGroupDto(List.of(scraped.address()), scraped.labels()))
+                .toList();
     }
 
     /**
      * {@code GET /api/v1/proxy-auth}, for nginx's {@code auth_request}. An empty list is refused, since a proxy may take it for no
      * restriction.
      */
-    void proxyAuth(Context ctx, Principal principal) {
-        String wanted =
-                Objects.requireNonNullElse(Query.of(ctx, Set.of("enterprise")).text("enterprise"), "");
+    ProxyCallerDto proxyAuth(Call<?> call) {
+        Principal principal = call.principal();
+        String wanted = call.query().text("enterprise", "");
         List<String> enterprises = new ArrayList<>();
         for (VisibleTarget target : kernel.reads().all(principal, Action.READ)) {
             TargetId id = target.view().snapshot().target();
@@ -84,12 +72,11 @@ record MonitoringResource(Kernel kernel, Instruments instruments, Dials dials) {
                                     : " may see more enterprises than a header holds; name one with ?enterprise="))
                     .asException();
         }
-        ctx.header(
+        call.ctx()
+                .header(
                         "X-Trimtab-User",
                         URLEncoder.encode(principal.subject(), UTF_8).replace("%40", "@"))
                 .header("X-Trimtab-Enterprises", header);
-        ObjectNode body = Json.object().put("name", principal.subject());
-        enterprises.forEach(body.putArray("enterprises")::add);
-        SessionResource.answer(ctx, body);
+        return new ProxyCallerDto(principal.subject(), enterprises);
     }
 }

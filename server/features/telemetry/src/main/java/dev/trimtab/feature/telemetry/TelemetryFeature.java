@@ -3,14 +3,13 @@ package dev.trimtab.feature.telemetry;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestApi;
-import dev.trimtab.api.rest.http.ResourceRoutes;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.Router;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.contract.telemetry.TelemetryApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.port.alarm.AlarmSource;
-import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.transaction.CommitObserver;
@@ -87,21 +86,16 @@ public final class TelemetryFeature implements Feature {
 
     @Override
     public void routes(RestApi api) {
-        ResourceRoutes routes = api.routes();
-        SessionResource session = api.session();
+        Router routes = api.routes();
         var monitoring = new MonitoringResource(kernel, instruments, dials);
-        routes.get("/metrics", session.guarded(AuditEvent.Action.READ, monitoring::metrics));
-        routes.get("/api/v1/service-discovery", session.known(monitoring::discovery));
-        routes.get("/api/v1/proxy-auth", session.guarded(AuditEvent.Action.READ, monitoring::proxyAuth));
-        routes.get(
-                "/api/v1/transactions/{index}/timeline",
-                session.known(new TimelineResource(kernel, history, instruments)::get));
+        routes.handle(TelemetryApi.GET_METRICS, monitoring::metrics);
+        routes.answer(TelemetryApi.DISCOVER_SERVICES, monitoring::discovery);
+        routes.answer(TelemetryApi.AUTHORIZE_FOR_PROXY, monitoring::proxyAuth);
+        routes.answer(TelemetryApi.GET_TIMELINE, new TimelineResource(kernel, history, instruments)::get);
         var resource = new DialResource(kernel.reads(), dials);
-        routes.get("/api/v1/targets/{target}/dials", session.known(resource::list));
-        routes.get("/api/v1/targets/{target}/dials/history", session.known(resource::history));
-        routes.post(
-                "/api/v1/dials/{name}/preview",
-                session.administers(new DialPreviewResource(kernel, changeSets, dials)::post));
+        routes.answer(TelemetryApi.LIST_DIALS, resource::list);
+        routes.answer(TelemetryApi.GET_DIAL_HISTORY, resource::history);
+        routes.answer(TelemetryApi.PREVIEW_DIAL, new DialPreviewResource(kernel, changeSets, dials)::post);
     }
 
     @Override

@@ -1,11 +1,12 @@
 package dev.trimtab.feature.telemetry;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.identity.SessionResource;
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.transaction.TransactionResource;
+import dev.trimtab.contract.telemetry.TimelineDto;
+import dev.trimtab.contract.telemetry.TimelineStageDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -16,28 +17,26 @@ import dev.trimtab.instruments.Instruments;
 import dev.trimtab.instruments.trace.Stage;
 import dev.trimtab.instruments.trace.Timelines;
 import dev.trimtab.model.Path;
-import io.javalin.http.Context;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 
 /** The stages of a transaction: {@code /api/v1/transactions/{index}/timeline}. */
 record TimelineResource(Kernel kernel, History history, Instruments instruments) {
-    void get(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
+    TimelineDto get(Call<?> call) {
+        Principal principal = call.principal();
         Transaction transaction =
-                history.require(principal, TransactionResource.index(ctx)).transaction();
+                history.require(principal, TransactionResource.index(call)).transaction();
         Timelines timelines = instruments.tracing().timelines();
-        ObjectNode body = Json.object().put("transaction", transaction.index());
-        timelines.traceId(transaction.index()).ifPresent(trace -> body.put("trace", trace));
+
         List<Stage> stages = timelines.stages(transaction.index()).stream()
                 .filter(stage -> isVisible(stage, transaction, principal))
                 .toList();
-        ArrayNode list = body.putArray("stages");
-        stages.forEach(stage -> list.add(json(stage, stages.getFirst().start())));
-        SessionResource.answer(ctx, body);
+        return new TimelineDto(
+                transaction.index(),
+                timelines.traceId(transaction.index()).orElse(null),
+                each(stages, stage -> dto(stage, stages.getFirst().start())));
     }
 
     /** Requests name the hosts of all sites, so they are for those who may read the whole target. */
@@ -51,19 +50,19 @@ record TimelineResource(Kernel kernel, History history, Instruments instruments)
                                         .allows(Path.ROOT)));
     }
 
-    private static ObjectNode json(Stage stage, Instant first) {
-        ObjectNode json = Json.object()
-                .put("stage", stage.name())
-                .put("time", stage.start().toString())
-                .put("start-ms", millis(Duration.between(first, stage.start())))
-                .put("duration-ms", millis(stage.duration()));
+    private static TimelineStageDto dto(Stage stage, Instant first) {
+        var dto = new TimelineStageDto(
+                        stage.name(),
+                        stage.start(),
+                        millis(Duration.between(first, stage.start())),
+                        millis(stage.duration()))
+                .withDetail(nullIfEmpty(stage.detail()));
         BackendId backend = stage.backend();
-        if (backend != null) {
-            json.put("target", backend.target().value())
-                    .put("backend", backend.name())
-                    .put("outcome", stage.outcome());
-        }
-        return stage.detail().isEmpty() ? json : json.put("detail", stage.detail());
+        return backend == null
+                ? dto
+                : dto.withTarget(backend.target().value())
+                        .withBackend(backend.name())
+                        .withOutcome(stage.outcome());
     }
 
     private static BigDecimal millis(Duration time) {

@@ -1,17 +1,24 @@
 package dev.trimtab.feature.gitops.rest;
 
+import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
-import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.api.rest.http.WriteOptions;
-import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.contract.Wire;
+import dev.trimtab.contract.common.ApiPlaceDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.gitops.ExportDto;
+import dev.trimtab.contract.gitops.ExportRequestDto;
+import dev.trimtab.contract.gitops.PlanDto;
+import dev.trimtab.contract.gitops.PlanRequestDto;
+import dev.trimtab.contract.gitops.PlanToApplyDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
@@ -29,134 +36,97 @@ import dev.trimtab.feature.gitops.plan.Exporter;
 import dev.trimtab.feature.gitops.plan.Plan;
 import dev.trimtab.feature.gitops.plan.Planner;
 import dev.trimtab.model.TargetId;
-import io.javalin.http.Context;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** {@code /api/v1/export} and {@code /api/v1/plans}. */
-public final class PlanResource {
+public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
     private static final int LISTED_MAX = 100;
     private static final FileText UNSENT = new FileText("", () -> {
         throw new DocumentException(
                 1, "it is empty, or the command line is too old to send it; write \"\" for an empty text");
     });
 
-    private final GitOps gitOps;
-    private final ReadService reads;
-    private final Changes changes;
-    private final RestSettings settings;
-
-    public PlanResource(ReadService reads, GitOps gitOps, Changes changes, RestSettings settings) {
-        this.gitOps = gitOps;
-        this.reads = reads;
-        this.changes = changes;
-        this.settings = settings;
+    public ExportDto export(Call<ExportRequestDto> call) {
+        ExportRequestDto body = call.largeBody();
+        List<TargetId> named = each(body.targetsOrEmpty(), PlanResource::target);
+        Exporter.Export export = withFaults(() ->
+                gitOps.exporter().export(call.principal(), named, files(body.filesOrEmpty(), body.specialOrEmpty())));
+        return new ExportDto(
+                List.copyOf(export.gone()),
+                each(export.targets(), TargetId::value),
+                each(export.masked(), TargetId::value),
+                each(export.partial(), TargetId::value),
+                json(export.skipped()),
+                export.files());
     }
 
-    public void export(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        JsonNode body = body(
-                ctx, Map.of("targets", JsonNode::isArray, "files", JsonNode::isObject, "special", JsonNode::isObject));
-        List<TargetId> named = body.path("targets")
-                .valueStream()
-                .map(name -> target(name.asText()))
-                .toList();
-        Exporter.Export export = withFaults(() -> gitOps.exporter().export(principal, named, files(body)));
-        ObjectNode json = Json.object();
-        export.targets().stream().map(TargetId::value).forEach(json.putArray("targets")::add);
-        export.masked().stream().map(TargetId::value).forEach(json.putArray("masked")::add);
-        export.partial().stream().map(TargetId::value).forEach(json.putArray("partial")::add);
-        json.set("skipped", json(export.skipped()));
-        export.gone().forEach(json.putArray("gone")::add);
-        export.files().forEach(json.putObject("files")::put);
-        SessionResource.answer(ctx, json);
-    }
-
-    public void plan(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        JsonNode body = body(
-                ctx, Map.of("files", JsonNode::isObject, "special", JsonNode::isObject, "prune", JsonNode::isBoolean));
+    public PlanDto plan(Call<PlanRequestDto> call) {
+        Principal principal = call.principal();
         Planner planner = gitOps.planner();
-        Plan plan = plan(principal, body);
+        Plan plan = plan(principal, call.largeBody());
         CommitResult dryRun = withFaults(() -> planner.dryRun(principal, plan));
         SortedMap<TargetId, TargetChange> planned = new TreeMap<>(dryRun.targets());
-        ObjectNode json = Json.object().put("changed", !planned.isEmpty());
-        ArrayNode targets = json.putArray("targets");
-        planned.forEach((target, change) -> TransactionJson.change(
-                planner.shown(principal, plan, target, change),
-                targets.addObject()
-                        .put("target", target.value())
-                        .put("revision", change.revision().value())));
-        Changes.addEffects(dryRun.effects(), json);
-        Changes.addObjections(dryRun.objections(), json);
-        changes.addPreviews(principal, planned, false, json);
-        json.put("keptCount", plan.notes().kept().size())
-                .set(
-                        "kept",
-                        Problem.places(
-                                plan.notes().kept().stream().limit(LISTED_MAX).toList()));
-        json.set("unseen", Problem.places(plan.notes().unseen()));
-        json.put("uncomparedCount", plan.notes().uncompared().size())
-                .set(
-                        "uncompared",
-                        Problem.places(plan.notes().uncompared().stream()
-                                .limit(LISTED_MAX)
-                                .toList()));
-        ObjectNode revisions = json.put("digest", plan.digest()).putObject("revisions");
+        List<ApiTargetChangeDto> targets = new ArrayList<>();
+        planned.forEach((target, change) ->
+                targets.add(TransactionJson.change(target, planner.shown(principal, plan, target, change))
+                        .withRevision(change.revision().value())));
+        Map<String, Long> revisions = new LinkedHashMap<>();
         plan.revisions().forEach((target, revision) -> revisions.put(target.value(), revision.value()));
-        SessionResource.answer(ctx, json);
+        var notes = plan.notes();
+        return new PlanDto(
+                        !planned.isEmpty(),
+                        targets,
+                        notes.kept().size(),
+                        listed(notes.kept()),
+                        plan.digest(),
+                        revisions)
+                .withUnseen(Problem.places(notes.unseen()))
+                .withUncomparedCount((long) notes.uncompared().size())
+                .withUncompared(listed(notes.uncompared()))
+                .withEffects(TransactionJson.effects(dryRun.effects()))
+                .withObjections(TransactionJson.objections(dryRun.objections()))
+                .withPreviews(changes.previews(principal, planned, false));
     }
 
-    private Plan plan(Principal principal, JsonNode body) {
+    private static List<ApiPlaceDto> listed(List<Failure.FailedPrecondition.Place> places) {
+        return Problem.places(places.stream().limit(LISTED_MAX).toList());
+    }
+
+    private Plan plan(Principal principal, PlanRequestDto body) {
         return withFaults(() -> gitOps.planner()
                 .plan(
                         principal,
-                        TargetFolder.byTarget(files(body)),
-                        body.path("prune").asBoolean()));
+                        TargetFolder.byTarget(files(body.files(), body.specialOrEmpty())),
+                        body.pruneOr(false)));
     }
 
     /** The plan is made again from its files. With the same revisions and the same places, it is the same plan. */
-    public void apply(Context ctx, Principal principal) {
-        WriteOptions options = WriteOptions.of(ctx, settings);
-        JsonNode body = body(
-                ctx,
-                Map.of(
-                        "files",
-                        JsonNode::isObject,
-                        "special",
-                        JsonNode::isObject,
-                        "prune",
-                        JsonNode::isBoolean,
-                        "revisions",
-                        JsonNode::isObject,
-                        "digest",
-                        JsonNode::isTextual));
-        if (!body.has("digest") || !body.has("revisions")) {
-            throw Json.malformed("a plan has 'revisions' and a 'digest'");
-        }
-        body.path("revisions").forEachEntry((name, revision) -> {
+    public void apply(Call<PlanToApplyDto> call) {
+        Principal principal = call.principal();
+        WriteOptions options = changes.options(call);
+        PlanToApplyDto body = call.largeBody();
+        body.revisions().forEach((name, revision) -> {
             long present =
                     reads.read(principal, Action.READ, target(name)).revision().value();
-            if (present != revision.asLong(-1)) {
+            if (present != revision) {
                 throw stale("target " + name + " is at revision " + present + ", the plan was made for revision "
                         + revision);
             }
         });
-        Plan plan = plan(principal, body);
+        Plan plan = plan(principal, new PlanRequestDto(body.files(), body.special(), body.prune()));
         boolean hasSameRevisions = plan.revisions().entrySet().stream()
-                .allMatch(
-                        one -> body.path("revisions").path(one.getKey().value()).asLong(-1)
-                                == one.getValue().value());
-        if (!hasSameRevisions || !plan.digest().equals(body.path("digest").asText())) {
+                .allMatch(one -> body.revisions().getOrDefault(one.getKey().value(), -1L)
+                        == one.getValue().value());
+        if (!hasSameRevisions || !plan.digest().equals(body.digest())) {
             throw stale("its files lead to other changes by now");
         }
         CommitResult result = withFaults(() -> {
@@ -166,7 +136,7 @@ public final class PlanResource {
                 throw Planner.refusal(plan, e);
             }
         });
-        changes.answerWithTransaction(ctx, principal, result, options);
+        changes.answerWithTransaction(call, result, options);
     }
 
     private static RuntimeException stale(String reason) {
@@ -188,52 +158,28 @@ public final class PlanResource {
         }
     }
 
-    private static ArrayNode json(List<FileException.Fault> faults) {
-        ArrayNode all = Json.array();
-        faults.stream().limit(LISTED_MAX).forEach(fault -> {
-            ObjectNode one = all.addObject().put("file", fault.file()).put("reason", fault.reason());
-            if (fault.line() > 0) {
-                one.put("line", fault.line());
-            }
-        });
-        return all;
+    private static List<JsonNode> json(List<FileException.Fault> faults) {
+        return faults.stream()
+                .limit(LISTED_MAX)
+                .<JsonNode>map(
+                        one -> Wire.object("file", one.file(), "reason", one.reason(), "line", nullIfZero(one.line())))
+                .toList();
     }
 
-    /** Files can be far larger than what {@code Body} takes. */
-    private static JsonNode body(Context ctx, Map<String, Predicate<JsonNode>> members) {
-        JsonNode body = ctx.bodyAsBytes().length == 0 ? Json.object() : Json.read(ctx.bodyAsBytes());
-        if (!body.isObject()) {
-            throw Json.malformed("the body must be an object");
-        }
-        body.forEachEntry((name, value) -> {
-            if (!members.getOrDefault(name, _ -> false).test(value)) {
-                throw Json.malformed("'" + name + "' is unknown or has the wrong type; the members are "
-                        + new TreeSet<>(members.keySet()));
-            }
-        });
-        return body;
-    }
-
-    private static Map<String, FileText> files(JsonNode body) {
+    private static Map<String, FileText> files(Map<String, String> texts, Map<String, String> special) {
         Map<String, FileText> files = new HashMap<>();
-        body.path("files").forEachEntry((name, text) -> {
-            if (!text.isTextual()) {
-                throw Json.malformed("each member of 'files' is the text of a file");
-            }
+        texts.forEach((name, text) -> {
             // Earlier clients send an empty text for each file that is neither YAML nor JSON.
-            boolean mayBeUnsent =
-                    text.asText().isEmpty() && ConfigFiles.isReferable(name) && !name.matches(".*\\.(ya?ml|json)");
-            files.put(name, mayBeUnsent ? UNSENT : FileText.of(text.asText()));
+            boolean mayBeUnsent = text.isEmpty() && ConfigFiles.isReferable(name) && !name.matches(".*\\.(ya?ml|json)");
+            files.put(name, mayBeUnsent ? UNSENT : FileText.of(text));
         });
-        body.path("special")
-                .forEachEntry((name, kind) -> files.put(
-                        name,
-                        FileText.of(Stream.of(ConfigFiles.Special.values())
-                                .filter(one ->
-                                        one.name().toLowerCase(Locale.ROOT).equals(kind.asText()))
-                                .findAny()
-                                .orElseThrow(() -> Json.malformed(
-                                        "each member of 'special' is link, submodule, other, binary or large")))));
+        special.forEach((name, kind) -> files.put(
+                name,
+                FileText.of(Stream.of(ConfigFiles.Special.values())
+                        .filter(one -> one.name().toLowerCase(Locale.ROOT).equals(kind))
+                        .findAny()
+                        .orElseThrow(() -> Json.malformed(
+                                "each member of 'special' is link, submodule, other, binary or large")))));
         return files;
     }
 

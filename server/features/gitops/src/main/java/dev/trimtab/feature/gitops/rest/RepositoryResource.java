@@ -1,17 +1,23 @@
 package dev.trimtab.feature.gitops.rest;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.trimtab.api.rest.http.Dtos.each;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteStreams;
-import dev.trimtab.api.rest.http.Body;
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
-import dev.trimtab.api.rest.identity.SessionResource;
-import dev.trimtab.core.authz.Principal;
+import dev.trimtab.contract.Wire;
+import dev.trimtab.contract.gitops.PublicKeyDto;
+import dev.trimtab.contract.gitops.RepositoriesDto;
+import dev.trimtab.contract.gitops.RepositoryDto;
+import dev.trimtab.contract.gitops.RepositoryStateDto;
+import dev.trimtab.contract.gitops.SealingKeyDto;
+import dev.trimtab.contract.gitops.SyncRequestDto;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.feature.gitops.control.GitOps;
 import dev.trimtab.feature.gitops.files.SealingKeys;
@@ -23,8 +29,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** {@code /api/v1/repositories} and {@code /api/v1/sealing-key}. */
@@ -32,35 +36,30 @@ public record RepositoryResource(GitOps gitOps) {
     /** Anybody can send one. */
     private static final int WEBHOOK_BYTES_MAX = 25 << 20;
 
-    public void list(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        ObjectNode body = Json.object();
-        body.putArray("repositories")
-                .addAll(gitOps.repositories(principal).stream()
-                        .map(RepositoryResource::json)
-                        .toList());
-        body.set("unrestored", RecoveryResource.json(gitOps.unrestored(principal)));
-        SessionResource.answer(ctx, body);
+    public JsonNode list(Call<?> call) {
+        List<JsonNode> all = each(gitOps.repositories(call.principal()), RepositoryResource::json);
+        var answer = new RepositoriesDto(List.of(), RecoveryResource.dto(gitOps.unrestored(call.principal())));
+        return answer.toJson().set("repositories", Wire.write(all));
     }
 
-    public void sync(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        boolean acceptRewrite =
-                Body.of(ctx, Set.of("acceptRewrite")).truth("acceptRewrite").orElse(false);
-        RequestAudit.note(ctx, acceptRewrite ? "accepts a rewritten branch" : "");
-        SessionResource.answer(ctx, json(gitOps.sync(principal, ctx.pathParam("name"), acceptRewrite)));
+    public JsonNode sync(Call<SyncRequestDto> call) {
+        boolean acceptRewrite = call.body().acceptRewriteOr(false);
+        RequestAudit.note(call.ctx(), acceptRewrite ? "accepts a rewritten branch" : "");
+        return json(gitOps.sync(call.principal(), call.param("name"), acceptRewrite));
     }
 
-    private static ObjectNode json(RepositoryController controller) {
-        RepositorySettings settings = controller.settings();
-        return Json.object()
-                .put("name", settings.name())
-                .put("url", settings.url())
-                .put("branch", settings.branch())
-                .put("folder", settings.folder())
-                .put("follows", settings.follow() != null)
-                .put("writesBack", settings.writesBack())
-                .set("state", controller.state());
+    /** Its state is data of the model {@code system}, and is sent as it is. */
+    private static JsonNode json(RepositoryController controller) {
+        RepositorySettings one = controller.settings();
+        var repository = new RepositoryDto(
+                one.name(),
+                one.url(),
+                one.branch(),
+                one.folder(),
+                one.follow() != null,
+                one.writesBack(),
+                new RepositoryStateDto());
+        return repository.toJson().set("state", controller.state());
     }
 
     /** GitHub, Gitea and Forgejo sign the body; GitLab sends the secret itself. The body is not looked at otherwise. */
@@ -71,7 +70,6 @@ public record RepositoryResource(GitOps gitOps) {
                 ctx.pathParam("name"),
                 secret -> same(token, secret)
                         || (!signature.isEmpty() && same(signature, "sha256=" + hmac(secret, ctx))));
-        ctx.status(202);
     }
 
     private static String hmac(String secret, Context ctx) {
@@ -90,22 +88,11 @@ public record RepositoryResource(GitOps gitOps) {
         return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
     }
 
-    public void publicKey(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        SessionResource.answer(ctx, Json.object().put("publicKey", gitOps.publicKey()));
-    }
-
-    public void privateKey(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        SessionResource.answer(ctx, Json.object().put("sealingKey", gitOps.sealingKeys(principal)));
-    }
-
     /** Without a key in the body, a new one is made. */
-    public void addKey(Context ctx, Principal principal) {
-        Optional<String> given = Body.of(ctx, Set.of("sealingKey")).text("sealingKey");
-        gitOps.addSealingKeys(
-                principal, given.map(RepositoryResource::keys).orElseGet(() -> List.of(Sealed.Key.random())));
-        publicKey(ctx, principal);
+    public PublicKeyDto addKey(Call<SealingKeyDto> call) {
+        String given = call.body().sealingKey();
+        gitOps.addSealingKeys(call.principal(), given == null ? List.of(Sealed.Key.random()) : keys(given));
+        return new PublicKeyDto(gitOps.publicKey());
     }
 
     static List<Sealed.Key> keys(String text) {

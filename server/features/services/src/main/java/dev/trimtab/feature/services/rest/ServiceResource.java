@@ -1,11 +1,16 @@
 package dev.trimtab.feature.services.rest;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.api.rest.RestApi;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+
+import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
-import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.contract.services.ServiceDto;
+import dev.trimtab.contract.services.ServiceInstanceDto;
+import dev.trimtab.contract.services.ServiceInstanceTargetDto;
+import dev.trimtab.contract.services.ServiceInstancesDto;
+import dev.trimtab.contract.services.ServiceOfferDto;
+import dev.trimtab.contract.services.ServicesDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -23,11 +28,10 @@ import dev.trimtab.feature.services.status.StatusTracker;
 import dev.trimtab.feature.services.template.Header;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
-import io.javalin.http.Context;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,59 +40,48 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
     private static final int PAGE = 100;
     private static final int PAGE_MAX = 1000;
 
-    public void addTo(RestApi api) {
-        api.routes().get("/api/v1/services", api.session().known(this::list));
-        api.routes().get("/api/v1/services/{name}/instances", api.session().known(this::instances));
-    }
-
     private VisibleServices visibleTo(Principal principal) {
         Catalog catalog = catalogs.in(kernel.targets());
         return new VisibleServices(
                 catalog, catalogs.compile(catalog, kernel.models()::find), kernel.authorizer(), principal);
     }
 
-    private void list(Context ctx, Principal principal) {
-        Query.of(ctx, Set.of());
-        VisibleServices visible = visibleTo(principal);
-        ObjectNode body = Json.object();
-        body.putArray("services")
-                .addAll(tracker.<List<ObjectNode>>read(table -> visible.definitions()
-                        .map(definition -> service(definition, visible, table))
-                        .toList()));
-        SessionResource.answer(ctx, body);
+    public ServicesDto list(Call<?> call) {
+        VisibleServices visible = visibleTo(call.principal());
+        return tracker.read(table -> new ServicesDto(visible.definitions()
+                .map(definition -> service(definition, visible, table))
+                .toList()));
     }
 
-    private static ObjectNode service(Definition definition, VisibleServices visible, StatusTable table) {
+    private static ServiceDto service(Definition definition, VisibleServices visible, StatusTable table) {
         Optional<Template> template = visible.template(definition);
         Optional<Header> header = template.map(Template::header).or(() -> header(definition));
-        ObjectNode json = Json.object()
-                .put("name", definition.name())
-                .put("title", header.map(Header::title).orElse(""))
-                .put("description", header.map(Header::description).orElse(""))
-                .put("model", header.map(one -> one.model().name()).orElse(""))
-                .put("version", header.map(one -> one.model().version()).orElse(""))
-                .put(
-                        "list",
-                        template.map(one -> one.instances().node().path().toString())
-                                .orElse(""));
-        int below = json.path("list").asText().length() + 1;
-        template.stream()
+        String list =
+                template.map(one -> one.instances().node().path().toString()).orElse("");
+        List<String> allocated = template.stream()
                 .flatMap(one -> one.pools().stream())
-                .map(pool -> pool.leaf().node().path().toString().substring(below))
-                .forEach(json.putArray("allocated")::add);
-        visible.problem(definition).ifPresent(problem -> json.put("problem", problem));
-        ArrayNode offers = json.putArray("offers");
-        visible.offers(definition)
-                .forEach(offer -> offers.addObject()
-                        .put("target", offer.home().id().value())
-                        .put("enterprise", offer.home().enterprise())
-                        .put(
-                                "instances",
-                                table.instances(offer)
-                                        .filter(visible.instancesOf(offer))
-                                        .count())
-                        .put("mayWrite", visible.allows(Action.WRITE, offer)));
-        return json;
+                .map(pool -> pool.leaf().node().path().toString().substring(list.length() + 1))
+                .toList();
+        List<ServiceOfferDto> offers = new ArrayList<>();
+        visible.offers(definition).forEach(offer -> {
+            int instances = (int)
+                    table.instances(offer).filter(visible.instancesOf(offer)).count();
+            offers.add(new ServiceOfferDto(
+                    offer.home().id().value(),
+                    offer.home().enterprise(),
+                    instances,
+                    visible.allows(Action.WRITE, offer)));
+        });
+        return new ServiceDto(
+                definition.name(),
+                header.map(Header::title).orElse(""),
+                header.map(Header::description).orElse(""),
+                header.map(one -> one.model().name()).orElse(""),
+                header.map(one -> one.model().version()).orElse(""),
+                list,
+                allocated,
+                visible.problem(definition).orElse(null),
+                offers);
     }
 
     private static Optional<Header> header(Definition definition) {
@@ -99,13 +92,13 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
         }
     }
 
-    private void instances(Context ctx, Principal principal) {
-        Query query = Query.of(ctx, Set.of("target", "path", "limit", "after"));
+    public ServiceInstancesDto instances(Call<?> call) {
+        Query query = call.query();
         int limit = (int) query.number("limit", 1, PAGE_MAX, PAGE);
         Optional<Path> path = Optional.ofNullable(query.text("path")).map(text -> Query.path("path", text));
         Position after = Position.parse(query.text("after"));
-        VisibleServices visible = visibleTo(principal);
-        List<Offer> offers = visible.require(ctx.pathParam("name"), query.text("target"));
+        VisibleServices visible = visibleTo(call.principal());
+        List<Offer> offers = visible.require(call.param("name"), query.text("target"));
         List<InstanceStatus> found = tracker.read(table -> offers.stream()
                 .flatMap(offer -> path.map(one -> Stream.of(instance(offer, one)))
                         .orElseGet(() -> table.instances(offer))
@@ -114,17 +107,10 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                 .flatMap(instance -> table.find(instance).stream())
                 .limit(limit + 1L)
                 .toList());
-        ObjectNode body = Json.object();
-        body.putArray("instances")
-                .addAll(found.stream()
-                        .limit(limit)
-                        .map(one -> json(one, visible))
-                        .toList());
-        if (found.size() > limit) {
-            RenderInput last = found.get(limit - 1).instance();
-            body.put("next", last.target() + ":" + last.entry());
-        }
-        SessionResource.answer(ctx, body);
+        RenderInput last = found.size() > limit ? found.get(limit - 1).instance() : null;
+        return new ServiceInstancesDto(
+                found.stream().limit(limit).map(one -> dto(one, visible)).toList(),
+                last == null ? null : last.target() + ":" + last.entry());
     }
 
     /** The last instance of the page before. */
@@ -151,24 +137,21 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                 PathResolver.canonical(home.model(), home.canonical(path)).toString());
     }
 
-    private static ObjectNode json(InstanceStatus one, VisibleServices visible) {
-        ObjectNode json = Json.object()
-                .put("target", one.instance().target().value())
-                .put("path", one.instance().entry())
-                .put("mode", one.mode())
-                .put("status", one.status().word());
-        if (!one.status().message().isEmpty()) {
-            json.put("message", one.status().message());
-        }
-        ArrayNode targets = json.put("values", one.values()).putArray("targets");
+    private static ServiceInstanceDto dto(InstanceStatus one, VisibleServices visible) {
+        List<ServiceInstanceTargetDto> targets = new ArrayList<>();
         one.targets().forEach((target, share) -> {
             if (visible.sees(target)) {
-                targets.addObject()
-                        .put("target", target.value())
-                        .put("status", share.status().word())
-                        .put("values", share.values());
+                targets.add(new ServiceInstanceTargetDto(
+                        target.value(), share.status().word(), share.values()));
             }
         });
-        return json;
+        return new ServiceInstanceDto(
+                one.instance().target().value(),
+                one.instance().entry(),
+                one.mode(),
+                one.status().word(),
+                nullIfEmpty(one.status().message()),
+                one.values(),
+                targets);
     }
 }
