@@ -17,18 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The rights to workflows. Reading {@code /system/workflows/workflow/instances} lets a user see instances, and writing it lets them start and
  * steer instances; both also need the groups that the workflow acts with. An approver sees the instance that waits for them. Thread-safe.
  */
-final class WorkflowAccess {
-    private final WorkflowServices parts;
-    private final Definitions definitions;
-    private final Authorizer authorizer;
-    private final Rights rights;
-
-    WorkflowAccess(WorkflowServices parts, Definitions definitions, Authorizer authorizer, Rights rights) {
-        this.parts = parts;
-        this.definitions = definitions;
-        this.authorizer = authorizer;
-        this.rights = rights;
-    }
+record WorkflowAccess(WorkflowServices parts, Definitions definitions, Authorizer authorizer, Rights rights) {
 
     boolean may(Principal principal, Action action, Workflow workflow) {
         return authorizer.decide(principal, action, TargetId.SYSTEM).access(workflow.instances()) == Access.ALL;

@@ -52,22 +52,12 @@ final class ActionStatements {
     /** Of the container that stands for the input or the output. */
     static SchemaFacts facts(OperationDefinition action, ContainerLike parameters, ImplementedModules modules) {
         QName name = action.getQName();
-        return new SchemaFacts(
+        return SchemaFacts.plain(
                 name,
                 name.getLocalName(),
                 modules.name(name.getModule()),
                 SchemaNode.Kind.CONTAINER,
-                true,
-                false,
-                false,
-                false,
-                List.of(),
-                null,
-                List.of(),
-                List.of(),
                 action.getDescription().orElse(""),
-                parameters,
-                List.of(),
-                false);
+                parameters);
     }
 }

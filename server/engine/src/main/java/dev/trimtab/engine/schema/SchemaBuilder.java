@@ -73,23 +73,7 @@ final class SchemaBuilder {
     }
 
     SchemaNode build() {
-        var facts = new SchemaFacts(
-                SchemaContext.NAME,
-                "",
-                "",
-                SchemaNode.Kind.ROOT,
-                true,
-                false,
-                false,
-                false,
-                List.of(),
-                null,
-                List.of(),
-                List.of(),
-                "",
-                null,
-                List.of(),
-                false);
+        var facts = SchemaFacts.plain(SchemaContext.NAME, "", "", SchemaNode.Kind.ROOT, "", null);
         var root = new SchemaNode(facts, null, "");
         types.rootIs(root);
         addChildren(root, schema);

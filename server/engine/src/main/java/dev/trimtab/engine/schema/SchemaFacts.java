@@ -28,4 +28,31 @@ record SchemaFacts(
         String description,
         @Nullable DataSchemaNode effective,
         List<ChoiceStep> choices,
-        boolean secret) {}
+        boolean secret) {
+    /** For a node without keys, type or constraints: the root, or the input or output of an action. */
+    static SchemaFacts plain(
+            QName qname,
+            String name,
+            String module,
+            SchemaNode.Kind kind,
+            String description,
+            @Nullable DataSchemaNode effective) {
+        return new SchemaFacts(
+                qname,
+                name,
+                module,
+                kind,
+                true,
+                false,
+                false,
+                false,
+                List.of(),
+                null,
+                List.of(),
+                List.of(),
+                description,
+                effective,
+                List.of(),
+                false);
+    }
+}

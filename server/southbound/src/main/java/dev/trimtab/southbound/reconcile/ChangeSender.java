@@ -37,7 +37,7 @@ final class ChangeSender {
         if (change.reminder() != null) {
             return held.sendingToAdapter(intended);
         }
-        return context.connection().exclusive() && context.correctsDrift() ? held.isOurs() : held.sending(intended);
+        return (context.connection().exclusive() && context.correctsDrift()) ? held.isOurs() : held.sending(intended);
     }
 
     /** @param commit null unless the change is a confirmed commit on the device */

@@ -11,30 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends a target's objects to one system, and updates the ledger. The caller holds the system's lock and saves the ledger. */
-final class SystemWriter {
+record SystemWriter(
+        URI address,
+        boolean isForgotten,
+        SystemClient client,
+        Ledgers ledgers,
+        Endpoints endpoints,
+        LeftBehind leftBehind) {
     private static final Logger log = LoggerFactory.getLogger(ManagedSystem.class);
-
-    private final URI address;
-    private final boolean isForgotten;
-    private final SystemClient client;
-    private final Ledgers ledgers;
-    private final Endpoints endpoints;
-    private final LeftBehind leftBehind;
-
-    SystemWriter(
-            URI address,
-            boolean isForgotten,
-            SystemClient client,
-            Ledgers ledgers,
-            Endpoints endpoints,
-            LeftBehind leftBehind) {
-        this.address = address;
-        this.isForgotten = isForgotten;
-        this.client = client;
-        this.ledgers = ledgers;
-        this.endpoints = endpoints;
-        this.leftBehind = leftBehind;
-    }
 
     /** See {@link Ledger#noteWanted}. Needs no lock. */
     void noteWanted(TargetId target, List<WantedObject> wanted, boolean isUndo) {
