@@ -1,11 +1,12 @@
 package dev.trimtab.cli;
 
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.server.ServerApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class BackupCommand implements Callable<Integer> {
         }
         Path part = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
         try (ApiClient api = server.connect()) {
-            api.download(ApiRequest.get("/api/v1/backup"), part);
+            api.download(Call.of(ServerApi.TAKE_BACKUP).request(), part);
             Files.move(part, file);
         } finally {
             Files.deleteIfExists(part);

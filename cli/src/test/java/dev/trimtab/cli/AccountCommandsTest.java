@@ -35,7 +35,7 @@ class AccountCommandsTest {
 
         assertThat(run.out()).isEqualTo("user olga has the password s3cret ; it is shown this once\n");
         assertThat(server.last().body())
-                .isEqualTo("{\"name\":\"olga\",\"groups\":[\"operator@acme\",\"reader\"],\"description\":\"On call\"}");
+                .isEqualTo("{\"name\":\"olga\",\"description\":\"On call\",\"groups\":[\"operator@acme\",\"reader\"]}");
     }
 
     @Test

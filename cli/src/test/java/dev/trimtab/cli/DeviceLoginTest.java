@@ -32,7 +32,7 @@ class DeviceLoginTest {
                 }
             });
 
-            assertThat(login.logIn().orElseThrow().path("name").asText()).isEqualTo("olga");
+            assertThat(login.logIn().orElseThrow().name()).isEqualTo("olga");
             assertThat(pauses).extracting(Duration::toSeconds).containsExactly(2L, 7L, 7L, 12L);
         }
     }

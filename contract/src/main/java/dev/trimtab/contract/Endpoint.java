@@ -62,6 +62,8 @@ public record Endpoint<B, A>(
             }
             String segment =
                     URLEncoder.encode(value.toString(), StandardCharsets.UTF_8).replace("+", "%20");
+            // A segment of dots alone would mean a folder (RFC 3986, section 3.3).
+            segment = segment.matches("\\.+") ? segment.replace(".", "%2E") : segment;
             url = url.substring(0, open) + segment + url.substring(url.indexOf('}') + 1);
         }
         if (url.contains("{")) {

@@ -1,7 +1,5 @@
 package dev.trimtab.cli.account;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -21,15 +19,15 @@ final class AccountOptions {
     @Option(names = "--description", paramLabel = "TEXT", description = "what people should know of it")
     private @Nullable String description;
 
-    /** Writes what was said into a request's body. */
-    ObjectNode addTo(ObjectNode body) {
-        if (groups != null) {
-            ArrayNode array = body.putArray("groups");
-            groups.stream().filter(group -> !group.isEmpty()).forEach(array::add);
-        }
-        if (description != null) {
-            body.put("description", description);
-        }
-        return body;
+    @Nullable
+    List<String> groups() {
+        return groups == null
+                ? null
+                : groups.stream().filter(group -> !group.isEmpty()).toList();
+    }
+
+    @Nullable
+    String description() {
+        return description;
     }
 }

@@ -1,13 +1,16 @@
 package dev.trimtab.cli.account;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
-import dev.trimtab.client.Json;
 import dev.trimtab.client.NoAnswerException;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.identity.DeviceLoginDto;
+import dev.trimtab.contract.identity.DeviceTokenPendingDto;
+import dev.trimtab.contract.identity.DeviceTokenRequestDto;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.identity.LoginDto;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,18 +30,14 @@ public record DeviceLogin(ApiClient api, PrintWriter screen, Consumer<Duration> 
     }
 
     /** The token and the name; empty if the server has no identity provider, or that is down. */
-    public Optional<JsonNode> logIn() {
-        boolean hasProvider = api.send(ApiRequest.get("/api/v1/login"))
-                .body()
-                .path("provider")
-                .asBoolean();
+    public Optional<LoginDto> logIn() {
+        boolean hasProvider = Call.of(IdentityApi.GET_LOGIN_WAYS).send(api).provider();
         return hasProvider ? begin().map(this::awaitConfirmation) : Optional.empty();
     }
 
-    private Optional<JsonNode> begin() {
+    private Optional<DeviceLoginDto> begin() {
         try {
-            return Optional.of(
-                    api.send(new ApiRequest("POST", "/api/v1/oidc/device")).body());
+            return Optional.of(Call.of(IdentityApi.LOG_IN_ON_ANOTHER_DEVICE).send(api));
         } catch (RefusedException e) {
             if (e.problem().status() != 503) {
                 throw e;
@@ -51,21 +50,20 @@ public record DeviceLogin(ApiClient api, PrintWriter screen, Consumer<Duration> 
     }
 
     /** Says what to do and waits until it is done. */
-    private JsonNode awaitConfirmation(JsonNode begun) {
-        screen.println("Open " + Plain.of(begun.path("complete-address")));
-        screen.println("in a browser, and check that it shows the code " + Plain.of(begun.path("code")));
+    private LoginDto awaitConfirmation(DeviceLoginDto begun) {
+        screen.println("Open " + Plain.of(begun.completeAddress()));
+        screen.println("in a browser, and check that it shows the code " + Plain.of(begun.code()));
         screen.flush();
-        var confirmed = new ApiRequest("POST", "/api/v1/oidc/token")
-                .body(Json.object().put("request", begun.path("request").asText()));
-        Duration pause = Duration.ofSeconds(Math.max(1, begun.path("interval").asLong()));
+        var confirmed = Call.of(IdentityApi.GET_TOKEN_OF_DEVICE).body(new DeviceTokenRequestDto(begun.request()));
+        Duration pause = Duration.ofSeconds(Math.max(1, begun.interval()));
         while (true) {
             sleep.accept(pause);
             try {
-                Answer answer = api.send(confirmed);
+                Answer answer = api.send(confirmed.request());
                 if (answer.status() == 200) {
-                    return answer.body();
+                    return LoginDto.of(answer.body());
                 }
-                if (answer.body().path("slow-down").asBoolean()) {
+                if (DeviceTokenPendingDto.of(answer.body()).slowDownOr(false)) {
                     pause = pause.plus(SLOWER);
                 }
             } catch (RefusedException e) {

@@ -1,6 +1,7 @@
 package dev.trimtab.cli.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.Session;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Failures;
@@ -10,9 +11,10 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.identity.LoginDto;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -66,7 +68,7 @@ public final class LoginCommand implements Callable<Integer> {
         if (user.isEmpty() && passwordFile == null) {
             Session place = server.loginPlace();
             try (var api = new ApiClient(place.server(), "", place.tls())) {
-                Optional<JsonNode> issued = new DeviceLogin(api, terminal.err()).logIn();
+                Optional<LoginDto> issued = new DeviceLogin(api, terminal.err()).logIn();
                 if (issued.isPresent()) {
                     return loggedIn(place, issued.get());
                 }
@@ -78,11 +80,11 @@ public final class LoginCommand implements Callable<Integer> {
     }
 
     /** The answer has a name only if the server was not told one. */
-    private int loggedIn(Session asked, JsonNode issued) throws IOException {
-        String name = issued.path("name").asText(asked.user());
-        String expires = issued.path("expires").asText();
-        server.session()
-                .save(new Session(asked.server(), name, issued.path("token").asText(), expires, asked.tls()));
+    private int loggedIn(Session asked, LoginDto issued) throws IOException {
+        String name = issued.nameOr(asked.user());
+        Session session = asked.with(name, issued);
+        String expires = session.expires();
+        server.session().save(session);
         JsonNode shown = Json.object()
                 .put("server", asked.server().toString())
                 .put("user", name)
@@ -98,10 +100,11 @@ public final class LoginCommand implements Callable<Integer> {
                 : terminal.password("Password of " + asked.user() + " at " + asked.server() + ": ");
     }
 
-    private static JsonNode issue(Session asked, String authorization) {
+    private static LoginDto issue(Session asked, String authorization) {
         try (var api = new ApiClient(asked.server(), "", asked.tls())) {
-            return api.send(new ApiRequest("POST", "/api/v1/login").header("Authorization", authorization))
-                    .body();
+            return Call.of(IdentityApi.LOGIN)
+                    .header("Authorization", authorization)
+                    .send(api);
         }
     }
 

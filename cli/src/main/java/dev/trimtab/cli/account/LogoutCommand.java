@@ -1,13 +1,14 @@
 package dev.trimtab.cli.account;
 
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.Session;
 import dev.trimtab.cli.client.SessionFile;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
+import dev.trimtab.contract.identity.IdentityApi;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ public final class LogoutCommand implements Callable<Integer> {
         }
         Session session = last.get();
         try (var api = new ApiClient(session.server(), session.token(), session.tls())) {
-            api.send(new ApiRequest("POST", "/api/v1/logout"));
+            Call.of(IdentityApi.LOGOUT).json(api);
         }
         file.save(new Session(session.server(), session.user(), "", "", session.tls()));
         output.print(

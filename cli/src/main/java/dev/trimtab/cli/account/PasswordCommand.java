@@ -1,15 +1,17 @@
 package dev.trimtab.cli.account;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.Session;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.identity.LoginDto;
+import dev.trimtab.contract.identity.PasswordChangeDto;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -48,16 +50,10 @@ public final class PasswordCommand implements Callable<Integer> {
             throw new WrongInputException("the new password was typed in two different ways; nothing is changed");
         }
         try (ApiClient api = server.connect()) {
-            var body = Json.object().put("current", present).put("password", next);
-            JsonNode issued = api.send(new ApiRequest("PUT", "/api/v1/me/password").body(body))
-                    .body();
-            server.session()
-                    .save(new Session(
-                            session.server(),
-                            session.user(),
-                            issued.path("token").asText(),
-                            issued.path("expires").asText(),
-                            session.tls()));
+            LoginDto issued = Call.of(IdentityApi.CHANGE_MY_PASSWORD)
+                    .body(new PasswordChangeDto(present, next))
+                    .send(api);
+            server.session().save(session.with(session.user(), issued));
             output.print(Json.object().put("user", session.user()), () -> List.of("your password is changed"));
             return ExitCode.OK;
         }

@@ -1,6 +1,17 @@
 package dev.trimtab.cli.account;
 
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.identity.RightDto;
+import dev.trimtab.contract.identity.RightReasonDto;
+import dev.trimtab.contract.identity.RightRuleDto;
+import dev.trimtab.contract.identity.RightsDto;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -10,6 +21,44 @@ public final class PolicyCommand {
     private PolicyCommand() {}
 
     public static CommandLine of(Terminal terminal) {
-        return new CommandLine(new PolicyCommand()).addSubcommand(new PolicyExplainCommand(terminal));
+        Declaration explain = new Declaration(terminal, "explain")
+                .describe(
+                        "Shows what somebody may do at a place, and which rule of which role says so.",
+                        "Without --user it is about you. For others you need the right to administer or to audit the server.",
+                        "Example: trimtab policy explain -t acme /site --user olga");
+        var target = explain.requiredOption("-t, --target TARGET", "on which target");
+        var path = explain.optionalArgument("PATH", "where; without it the whole target", ConfigPath.ROOT);
+        var user = explain.optionOf("--user NAME", "a user or service account of the server", String.class);
+        var groups = explain.optionOf(
+                "--groups GROUP,...",
+                "somebody with these groups, such as a user of an identity provider",
+                String.class);
+        explain.prints(
+                _ -> Call.of(IdentityApi.GET_RIGHTS)
+                        .query("target", target.get())
+                        .query("path", path.get().text())
+                        .query("user", user.get().orElse(null))
+                        .query("groups", groups.get().orElse(null)),
+                PolicyCommand::table);
+        return new CommandLine(new PolicyCommand()).addSubcommand(explain.commandLine());
+    }
+
+    private static List<String> table(RightsDto rights) {
+        var table = new Table("action", "allowed", "role", "through", "rule");
+        for (RightDto right : rights.rights()) {
+            String action = right.action();
+            String allowed = Map.of("all", "yes", "some", "in part").getOrDefault(right.access(), "no");
+            if (right.reasons().isEmpty()) {
+                table.row(action, allowed, "", "", "no role allows it");
+            }
+            for (RightReasonDto reason : right.reasons()) {
+                for (RightRuleDto rule : reason.rules()) {
+                    table.row(action, allowed, reason.role(), reason.through(), rule.effect() + " " + rule.path());
+                    action = "";
+                    allowed = "";
+                }
+            }
+        }
+        return table.lines();
     }
 }

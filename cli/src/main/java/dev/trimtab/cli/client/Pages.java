@@ -4,10 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -17,39 +15,38 @@ public final class Pages {
     private static final int PAGE = 100;
 
     private final ApiClient api;
-    private final String resource;
+    private final Call<?, ?> list;
     private final String member;
     private final @Nullable Predicate<JsonNode> condition;
 
     /**
-     * @param resource the path of the list
+     * @param list the request for the list, with its filters
      * @param member where its document has the entries
      */
-    public Pages(ApiClient api, String resource, String member) {
-        this(api, resource, member, null);
+    public Pages(ApiClient api, Call<?, ?> list, String member) {
+        this(api, list, member, null);
     }
 
-    private Pages(ApiClient api, String resource, String member, @Nullable Predicate<JsonNode> condition) {
+    private Pages(ApiClient api, Call<?, ?> list, String member, @Nullable Predicate<JsonNode> condition) {
         this.api = api;
-        this.resource = resource;
+        this.list = list;
         this.member = member;
         this.condition = condition;
     }
 
     /** With a filter that the server does not have. It reads full pages, and gives no {@code next} if it stops inside one. */
     public Pages where(Predicate<JsonNode> test) {
-        return new Pages(api, resource, member, test);
+        return new Pages(api, list, member, test);
     }
 
     /**
      * The newest entries.
      *
      * @param limit how many at most
-     * @param filters parameters of the request that say which; an empty value says nothing
      * @return the API's document: the entries, and what the last page says besides, such as {@code next} when there are older ones
      */
-    public ObjectNode newest(int limit, Map<String, String> filters) {
-        return newest(limit, filters, "", Integer.MAX_VALUE);
+    public ObjectNode newest(int limit) {
+        return newest(limit, "", Integer.MAX_VALUE);
     }
 
     /**
@@ -58,7 +55,7 @@ public final class Pages {
      * @param before the entry to begin below; empty for the newest
      * @param shortPagesMax it ends after this many pages that the server could not fill
      */
-    public ObjectNode newest(int limit, Map<String, String> filters, String before, int shortPagesMax) {
+    public ObjectNode newest(int limit, String before, int shortPagesMax) {
         ObjectNode all = Json.object();
         ArrayNode entries = all.putArray(member);
         Set<JsonNode> gaps = new HashSet<>();
@@ -67,7 +64,7 @@ public final class Pages {
         int shortPages = 0;
         do {
             int wanted = condition == null || limit < 1 ? Math.min(PAGE, limit - entries.size()) : PAGE;
-            page = api.send(request(wanted, filters, next)).body();
+            page = list.query("limit", wanted).filter("before", next).json(api);
             page.path(member)
                     .valueStream()
                     .filter(entry -> condition == null || condition.test(entry))
@@ -86,13 +83,5 @@ public final class Pages {
             all.remove("next");
         }
         return all;
-    }
-
-    private ApiRequest request(int limit, Map<String, String> filters, String before) {
-        ApiRequest request = ApiRequest.get(resource).query("limit", String.valueOf(limit));
-        for (var filter : filters.entrySet()) {
-            request = filter.getValue().isEmpty() ? request : request.query(filter.getKey(), filter.getValue());
-        }
-        return before.isEmpty() ? request : request.query("before", before);
     }
 }

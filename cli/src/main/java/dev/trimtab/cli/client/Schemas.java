@@ -2,17 +2,21 @@ package dev.trimtab.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.models.ModelsApi;
+import dev.trimtab.contract.targets.TargetDto;
+import dev.trimtab.contract.targets.TargetsApi;
 
 /** What the model of a target says about its nodes. */
 public final class Schemas {
     private final ApiClient api;
     private final String model;
+    private final String version;
 
-    private Schemas(ApiClient api, String model) {
+    private Schemas(ApiClient api, String model, String version) {
         this.api = api;
         this.model = model;
+        this.version = version;
     }
 
     /**
@@ -21,13 +25,13 @@ public final class Schemas {
      * @throws RefusedException when there is no such target
      */
     public static Schemas of(ApiClient api, String target) {
-        JsonNode found = api.send(ApiRequest.get(ResourceUrls.target(target))).body();
-        return of(api, found.path("model").asText(), found.path("version").asText());
+        TargetDto found = Call.of(TargetsApi.GET_TARGET, target).send(api);
+        return of(api, found.model(), found.version());
     }
 
     /** Those of one version of a model. */
     public static Schemas of(ApiClient api, String model, String version) {
-        return new Schemas(api, ResourceUrls.model(model, version));
+        return new Schemas(api, model, version);
     }
 
     /**
@@ -37,7 +41,8 @@ public final class Schemas {
      * @throws RefusedException when the model has no such node
      */
     public JsonNode at(ConfigPath path) {
-        return api.send(ApiRequest.get(model + "/schema").query("path", path.withoutKeys()))
-                .body();
+        return Call.of(ModelsApi.GET_SCHEMA, model, version)
+                .query("path", path.withoutKeys())
+                .json(api);
     }
 }

@@ -1,7 +1,9 @@
 package dev.trimtab.cli.client;
 
 import dev.trimtab.client.TlsFiles;
+import dev.trimtab.contract.identity.LoginDto;
 import java.net.URI;
+import java.time.Instant;
 
 /**
  * Who is logged in where.
@@ -13,6 +15,13 @@ import java.net.URI;
  * @param tls how that server is reached
  */
 public record Session(URI server, String user, String token, String expires, TlsFiles tls) {
+    /** The session at the same server after a login. */
+    public Session with(String name, LoginDto login) {
+        String end =
+                login.expires().equals(Instant.EPOCH) ? "" : login.expires().toString();
+        return new Session(server, name, login.tokenOr(""), end, tls);
+    }
+
     @Override
     public String toString() {
         return "Session[" + user + " at " + server + "]";

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.targets.TargetDto;
+import dev.trimtab.contract.targets.TargetListDto;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -24,12 +27,12 @@ public final class TargetList {
      * <p>What is observed is in the tree of the target {@code system}. Who may not read that gets the targets without it.
      */
     public JsonNode all() {
-        JsonNode document = api.send(ApiRequest.get("/api/v1/targets")).body();
+        JsonNode document = Call.of(TargetsApi.LIST_TARGETS).json(api);
         JsonNode targets = document.path("targets");
         Map<String, JsonNode> states = new HashMap<>();
-        for (JsonNode target : targets) {
-            if (target.path("name").asText().equals(SYSTEM)) {
-                states = states(target.path("url").asText());
+        for (TargetDto target : TargetListDto.of(document).targets()) {
+            if (target.name().equals(SYSTEM)) {
+                states = states(target.url());
             }
         }
         for (JsonNode target : targets) {

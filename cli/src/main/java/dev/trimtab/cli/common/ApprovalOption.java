@@ -1,6 +1,6 @@
 package dev.trimtab.cli.common;
 
-import dev.trimtab.client.ApiRequest;
+import dev.trimtab.cli.client.Call;
 import picocli.CommandLine.Option;
 
 /** {@code --request-approval}, for a command without {@link ChangeOptions}. */
@@ -10,7 +10,11 @@ public final class ApprovalOption {
             description = "if that needs a second person, asks for the approval; see 'approvals'")
     private boolean isGiven;
 
-    public ApiRequest addTo(ApiRequest request) {
-        return isGiven ? request.header("Prefer", "request-approval") : request;
+    public boolean isGiven() {
+        return isGiven;
+    }
+
+    public <B, A> Call<B, A> addTo(Call<B, A> call) {
+        return isGiven ? call.header("Prefer", "request-approval") : call;
     }
 }

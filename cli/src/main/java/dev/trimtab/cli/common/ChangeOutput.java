@@ -1,16 +1,17 @@
 package dev.trimtab.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiEffectDto;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 
 /** Sends a change, and prints what it led to. */
@@ -40,7 +41,7 @@ public final class ChangeOutput {
 
     /** Prints what a change would lead to, and gives the exit code. */
     int printPlan(JsonNode plan) {
-        output.print(plan, () -> printer.wouldChange(plan));
+        output.print(plan, () -> printer.wouldChange(ApiChangeDto.of(plan)));
         return ExitCode.OK;
     }
 
@@ -53,7 +54,7 @@ public final class ChangeOutput {
     /** Makes a change and gives the exit code. A person at a terminal is asked first if it destroys something. */
     public int make(ApiClient api, ApiRequest request, ChangeOptions options) throws IOException {
         if (terminal.isInteractive() && forPeople() && !options.dryRun() && !options.yes()) {
-            List<String> effects = printer.effects(dryRun(api, request));
+            List<String> effects = printer.effects(effects(api, request));
             effects.forEach(terminal.out()::println);
             if (!effects.isEmpty() && !agrees()) {
                 return ExitCode.REFUSED;
@@ -63,14 +64,15 @@ public final class ChangeOutput {
     }
 
     /** What is wrong with the request is for the real one to say: that may repeat an earlier one, or ask for an approval. */
-    private static JsonNode dryRun(ApiClient api, ApiRequest request) {
+    private static List<ApiEffectDto> effects(ApiClient api, ApiRequest request) {
         try {
-            return api.send(request.query("dry-run", "true")).body();
+            return ApiChangeDto.of(api.send(request.query("dry-run", "true")).body())
+                    .effectsOrEmpty();
         } catch (RefusedException e) {
             if (e.problem().status() >= 500 || e.problem().status() == 429) {
                 throw e;
             }
-            return MissingNode.getInstance();
+            return List.of();
         }
     }
 
@@ -85,14 +87,13 @@ public final class ChangeOutput {
 
     /** Prints the answer and gives the exit code. */
     public int print(Answer answer, ChangeOptions options) {
-        JsonNode change = answer.body();
-        output.print(
-                change,
-                () -> Stream.of(
-                                summary.apply(change),
-                                options.dryRun() ? printer.wouldChange(change) : ChangeText.committed(change))
-                        .flatMap(List::stream)
-                        .toList());
+        output.print(answer.body(), () -> {
+            var change = ApiChangeDto.of(answer.body());
+            return new Lines()
+                    .addAll(summary.apply(answer.body()))
+                    .addAll(options.dryRun() ? printer.wouldChange(change) : ChangeText.committed(change))
+                    .toList();
+        });
         if (options.waits() && answer.pending()) {
             if (output.forPeople()) {
                 terminal.err()

@@ -1,7 +1,10 @@
 package dev.trimtab.cli.common;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiEditDto;
+import dev.trimtab.contract.common.ApiEffectDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Help.Ansi;
@@ -15,32 +18,32 @@ public final class ChangePrinter {
         this.ansi = ansi;
     }
 
-    public List<String> wouldChange(JsonNode change) {
+    public List<String> wouldChange(ApiChangeDto change) {
         List<String> lines = plan(change);
         return ChangeText.withAllocated(lines.isEmpty() ? List.of("nothing to change") : lines, change);
     }
 
-    public List<String> difference(JsonNode targets) {
+    public List<String> difference(List<ApiTargetChangeDto> targets) {
         return ChangeText.difference(targets).stream().map(this::coloured).toList();
     }
 
     /** The difference of a dry run, then what its adapters would do, and last, above the question, what it would destroy. */
-    List<String> plan(JsonNode change) {
+    List<String> plan(ApiChangeDto change) {
         return Stream.of(
-                        ChangeText.difference(change.path("targets")),
-                        ChangeText.previews(change.path("previews")),
-                        ChangeText.objections(change),
-                        ChangeText.effects(change))
+                        ChangeText.difference(change.targets()),
+                        ChangeText.previews(change.previewsOrEmpty()),
+                        ChangeText.objections(change.objectionsOrEmpty()),
+                        ChangeText.effects(change.effectsOrEmpty()))
                 .flatMap(List::stream)
                 .map(this::coloured)
                 .toList();
     }
 
-    public List<String> effects(JsonNode change) {
-        return ChangeText.effects(change).stream().map(this::coloured).toList();
+    public List<String> effects(List<ApiEffectDto> effects) {
+        return ChangeText.effects(effects).stream().map(this::coloured).toList();
     }
 
-    public List<String> edits(JsonNode edits) {
+    public List<String> edits(List<ApiEditDto> edits) {
         return ChangeText.edits(edits).stream().map(this::coloured).toList();
     }
 

@@ -1,9 +1,12 @@
 package dev.trimtab.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.client.ApiClient;
 import dev.trimtab.document.DocumentText;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,7 +55,15 @@ public final class OutputOptions {
         print(terminal.out(), form, document, lines);
     }
 
-    /** The same for one of several documents that follow one another. */
+    /** Sends a request, prints its answer in that way, and returns it. */
+    public <A> A print(ApiClient api, Call<?, A> call, Function<A, List<String>> lines) {
+        JsonNode document = call.json(api);
+        A answer = call.endpoint().answer(document);
+        print(document, () -> lines.apply(answer));
+        return answer;
+    }
+
+    /** Prints one of several documents that follow one another. */
     public void printOneOfMany(JsonNode document, Supplier<List<String>> lines) {
         switch (form) {
             case json -> terminal.out().println(document);

@@ -2,9 +2,13 @@ package dev.trimtab.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.reviews.ReviewsApi;
+import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
@@ -34,17 +38,17 @@ public final class PlannedChange {
      * @throws dev.trimtab.client.RefusedException also when another change has come since the difference was shown
      */
     public int make(ApiClient api, ObjectNode body) throws IOException {
-        ApiRequest request = new ApiRequest("POST", "/api/v1/transactions");
+        ApiRequest request = Call.of(TransactionsApi.COMMIT_TRANSACTION).request();
         return make(api, request.body(body), plan -> request.body(basedOn(plan, body)));
     }
 
     /**
      * Commits a change set, or not.
      *
-     * @param changeSet its path
+     * @param changeSet its id
      */
     public int commit(ApiClient api, String changeSet) throws IOException {
-        ApiRequest request = new ApiRequest("POST", changeSet + "/commit");
+        ApiRequest request = Call.of(ReviewsApi.COMMIT_CHANGE_SET, changeSet).request();
         return make(api, request, _ -> request);
     }
 
@@ -54,13 +58,14 @@ public final class PlannedChange {
     }
 
     /** @param change the request that makes what was planned */
-    private int make(ApiClient api, ApiRequest request, Function<JsonNode, ApiRequest> change) throws IOException {
+    private int make(ApiClient api, ApiRequest request, Function<ApiChangeDto, ApiRequest> change) throws IOException {
         if (!output.forPeople() && !options.yes() && !options.dryRun()) {
             throw new WrongInputException("a program cannot be asked: give --yes or --dry-run");
         }
-        JsonNode plan = api.send(request.query("dry-run", "true")).body();
-        if (options.dryRun() || !plan.path("changed").asBoolean()) {
-            return output.printPlan(plan);
+        JsonNode answer = api.send(request.query("dry-run", "true")).body();
+        var plan = ApiChangeDto.of(answer);
+        if (options.dryRun() || !plan.changed()) {
+            return output.printPlan(answer);
         }
         if (output.forPeople()) {
             printer.plan(plan).forEach(terminal.out()::println);
@@ -72,15 +77,12 @@ public final class PlannedChange {
     }
 
     /** The plan's revisions are those that the change would lead to. */
-    private static ObjectNode basedOn(JsonNode plan, ObjectNode body) {
+    private static ObjectNode basedOn(ApiChangeDto plan, ObjectNode body) {
         ObjectNode based = body.deepCopy();
         ObjectNode revisions = based.withObject("/revisions");
-        for (JsonNode target : plan.path("targets")) {
-            revisions.put(
-                    target.path("target").asText(),
-                    target.path("previous-revision")
-                            .asLong(target.path("revision").asLong() - 1));
-        }
+        plan.targets()
+                .forEach(
+                        target -> revisions.put(target.target(), target.previousRevisionOr(target.revisionOr(0L) - 1)));
         return based;
     }
 }

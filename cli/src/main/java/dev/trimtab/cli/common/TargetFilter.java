@@ -12,11 +12,12 @@ public final class TargetFilter {
             description = "lists only those of this target")
     private String name = "";
 
-    /** Removes the entries that do not have the target in their array {@code member}. */
-    public void retain(JsonNode list, String member) {
-        if (!name.isEmpty() && list instanceof ArrayNode entries) {
+    /** Removes the entries of the document's {@code list} that do not have the target in their array {@code member}; returns the document. */
+    public JsonNode narrow(JsonNode document, String list, String member) {
+        if (!name.isEmpty() && document.path(list) instanceof ArrayNode entries) {
             entries.removeIf(entry ->
                     entry.path(member).valueStream().map(JsonNode::asText).noneMatch(name::equals));
         }
+        return document;
     }
 }

@@ -1,19 +1,19 @@
 package dev.trimtab.cli.complete;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.grammar.NamedArguments;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.NoAnswerException;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.targets.PickListDto;
+import dev.trimtab.contract.targets.PickValueDto;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -160,15 +160,12 @@ public final class Completion {
         if (target.isEmpty() || arguments.isEmpty()) {
             return List.of();
         }
-        var request = ApiRequest.get(ResourceUrls.pickList(target)).query("path", arguments.getFirst());
-        JsonNode list = api.send(typed.isEmpty() ? request : request.query("prefix", typed))
-                .body();
-        return each(list.path("values"), "value", typed);
-    }
-
-    private static List<Candidate> each(JsonNode list, String name, String typed) {
-        return StreamSupport.stream(list.spliterator(), false)
-                .map(each -> each.path(name).asText())
+        PickListDto list = Call.of(TargetsApi.GET_PICK_LIST, target)
+                .query("path", arguments.getFirst())
+                .filter("prefix", typed)
+                .send(api);
+        return list.values().stream()
+                .map(PickValueDto::value)
                 .filter(each -> each.startsWith(typed))
                 .distinct()
                 .map(Candidate::whole)

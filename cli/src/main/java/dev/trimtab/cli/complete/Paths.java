@@ -2,11 +2,12 @@ package dev.trimtab.cli.complete;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.client.Schemas;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -124,8 +125,7 @@ final class Paths {
     /** None where what the list is in does not exist yet. */
     private JsonNode entries(ConfigPath list) {
         try {
-            return api.send(ResourceUrls.data("GET", target, list).query("depth", "1"))
-                    .body();
+            return Call.at(TargetsApi.GET_DATA, target, list).query("depth", 1).json(api);
         } catch (RefusedException _) {
             return MissingNode.getInstance();
         }

@@ -1,9 +1,8 @@
 package dev.trimtab.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.client.Schemas;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Failures;
@@ -15,14 +14,18 @@ import dev.trimtab.cli.value.ModelNode;
 import dev.trimtab.cli.value.TypedValues;
 import dev.trimtab.cli.value.TypedValues.Nulls;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
-import dev.trimtab.client.Json;
 import dev.trimtab.client.NoAnswerException;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.OperationDto;
+import dev.trimtab.contract.reviews.ChangeSetTitleDto;
+import dev.trimtab.contract.reviews.OperationsDto;
+import dev.trimtab.contract.reviews.ReviewsApi;
+import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.document.DocumentText;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +40,6 @@ import picocli.CommandLine.Parameters;
             "The editor is that of VISUAL or EDITOR, or vi. Nothing is changed if somebody else has changed the same."
         })
 public final class EditCommand implements Callable<Integer> {
-    private static final String CHANGE_SETS = "/api/v1/change-sets";
 
     private final Terminal terminal;
 
@@ -74,10 +76,10 @@ public final class EditCommand implements Callable<Integer> {
     }
 
     private JsonNode read(ApiClient api) {
-        return api.send(ResourceUrls.data("GET", target.name(), path)
-                        .query("content", "config")
-                        .query("defaults", "false"))
-                .body();
+        return Call.at(TargetsApi.GET_DATA, target.name(), path)
+                .query("content", "config")
+                .query("defaults", false)
+                .json(api);
     }
 
     /** Goes on until the text is taken or the person gives up, who then keeps the text. */
@@ -123,15 +125,15 @@ public final class EditCommand implements Callable<Integer> {
 
     /** Makes the change through a change set, which notices what others change in the same places, and nothing else. */
     private int commit(ApiClient api, JsonNode before, JsonNode after) throws IOException {
-        ObjectNode title = Json.object().put("title", "edit of " + target.name());
-        String id = api.send(new ApiRequest("POST", CHANGE_SETS).body(title))
-                .body()
-                .path("id")
-                .asText();
-        String changeSet = CHANGE_SETS + "/" + id;
+        var title = new ChangeSetTitleDto("edit of " + target.name());
+        String changeSet =
+                Call.of(ReviewsApi.CREATE_CHANGE_SET).body(title).send(api).id();
         boolean awaitsApproval = false;
         try {
-            api.send(new ApiRequest("POST", changeSet + "/operations").body(replacement(after)));
+            var replacement = new OperationDto("replace", target.name(), path.text(), after);
+            Call.of(ReviewsApi.ADD_OPERATIONS, changeSet)
+                    .body(new OperationsDto(List.of(replacement)))
+                    .json(api);
             if (!read(api).equals(before)) { // from now on the change set notices it
                 terminal.err()
                         .println("trimtab: somebody else has changed it while you were editing; nothing was changed");
@@ -154,20 +156,9 @@ public final class EditCommand implements Callable<Integer> {
 
     private static void discard(ApiClient api, String changeSet) {
         try {
-            api.send(new ApiRequest("DELETE", changeSet));
+            Call.of(ReviewsApi.DELETE_CHANGE_SET, changeSet).json(api);
         } catch (RefusedException | NoAnswerException _) {
             // It is committed, or expires by itself.
         }
-    }
-
-    private ObjectNode replacement(JsonNode value) {
-        ObjectNode body = Json.object();
-        body.putArray("operations")
-                .addObject()
-                .put("operation", "replace")
-                .put("target", target.name())
-                .put("path", path.text())
-                .set("value", value);
-        return body;
     }
 }

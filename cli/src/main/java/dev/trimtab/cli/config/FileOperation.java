@@ -6,8 +6,8 @@ import dev.trimtab.cli.common.InputFile;
 import dev.trimtab.cli.value.ModelNode;
 import dev.trimtab.cli.value.TypedValues;
 import dev.trimtab.cli.value.TypedValues.Nulls;
-import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Node;
 import java.util.List;
@@ -79,8 +79,7 @@ record FileOperation(
 
     /** As {@code POST /api/v1/transactions} takes it. */
     ObjectNode json(ModelNode root) {
-        ObjectNode json =
-                Json.object().put("operation", kind).put("target", target).put("path", path.text());
+        ObjectNode json = new OperationDto(kind, target, path.text()).toJson();
         Node given = value;
         if (given != null && kind.equals("allocate")) {
             json.set("value", given.json()); // options, which are no value of the model

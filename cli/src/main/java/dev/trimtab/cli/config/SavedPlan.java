@@ -42,6 +42,7 @@ public final class SavedPlan {
         if (saved.path(VERSION).asInt() != 1 || !saved.path("request").isObject()) {
             throw new WrongInputException(file + " is no plan; 'trimtab plan DIR --out FILE' saves one");
         }
+        // The operation belongs to the feature gitops, whose constants this module cannot name.
         return new ApiRequest("POST", "/api/v1/plans/apply")
                 .body(saved.path("request"))
                 .longerBy(LARGE);

@@ -3,8 +3,8 @@ package dev.trimtab.cli.config;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
-import dev.trimtab.cli.client.ResourceUrls;
 import dev.trimtab.cli.client.Schemas;
 import dev.trimtab.cli.common.InputFile;
 import dev.trimtab.cli.common.Terminal;
@@ -12,16 +12,16 @@ import dev.trimtab.cli.value.ModelNode;
 import dev.trimtab.cli.value.TypedValues;
 import dev.trimtab.cli.value.TypedValues.Nulls;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -84,19 +84,19 @@ final class ValueArguments {
     }
 
     /** A leaf and a leaf-list have nothing to merge: they are put. An object that is merged deletes its members that are null. */
-    ApiRequest request(ApiClient api, String target) throws IOException {
+    Call<JsonNode, ApiChangeDto> request(ApiClient api, String target) throws IOException {
         ModelNode at = ModelNode.root(() -> Schemas.of(api, target)).at(replace ? path.requireNotBlank() : path);
         JsonNode body = TypedValues.of(value(), at, replace ? Nulls.DROP : Nulls.KEEP);
         boolean merged = !replace && (body.isObject() || hasObjects(body));
         return merged
-                ? ResourceUrls.data("PATCH", target, path)
+                ? Call.at(TargetsApi.UPDATE_DATA, target, path)
                         .query("create", "true")
                         .header("Content-Type", "application/merge-patch+json")
                         .body(body)
-                : ResourceUrls.data("PUT", target, path).body(body);
+                : Call.at(TargetsApi.REPLACE_DATA, target, path).body(body);
     }
 
     private static boolean hasObjects(JsonNode body) {
-        return body.isArray() && StreamSupport.stream(body.spliterator(), false).anyMatch(JsonNode::isObject);
+        return body.isArray() && body.valueStream().anyMatch(JsonNode::isObject);
     }
 }

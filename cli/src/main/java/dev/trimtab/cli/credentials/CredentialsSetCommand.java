@@ -1,8 +1,8 @@
 package dev.trimtab.cli.credentials;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.DeviceAddress;
@@ -10,8 +10,12 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.credentials.CredentialsApi;
+import dev.trimtab.contract.credentials.HostKeyDto;
+import dev.trimtab.contract.credentials.HostKeyRequestDto;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,44 +84,45 @@ final class CredentialsSetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         // Without a new description, the one that is there stays.
-        ApiRequest request = CredentialsCommand.request("PUT", name, description.isEmpty() ? "/files" : "");
+        ConfigPath path = CredentialsCommands.path(name, description.isEmpty() ? "/files" : "");
         if (hosts.isEmpty() && !fingerprints.isEmpty()) {
             throw new WrongInputException("--fingerprint needs --ssh-host");
         }
         ObjectNode files = files();
         ObjectNode body = description.isEmpty()
                 ? files
-                : JsonNodeFactory.instance
-                        .objectNode()
-                        .put("description", description)
-                        .set("files", files);
+                : Json.object().put("description", description).set("files", files);
         try (ApiClient api = server.connect()) {
             for (String host : hosts) {
                 files.put(
                         "known_hosts",
                         (files.path("known_hosts").asText().strip() + "\n" + acceptedKey(api, host)).strip());
             }
-            return output.make(api, request.body(body), options);
+            return output.make(
+                    api,
+                    Call.at(TargetsApi.REPLACE_DATA, "system", path).body(body).request(),
+                    options);
         }
     }
 
     /** The line of known_hosts. */
     private String acceptedKey(ApiClient api, String host) throws IOException {
-        JsonNode key = api.send(new ApiRequest("POST", "/api/v1/netconf/host-key").body(DeviceAddress.parse(host)))
-                .body();
-        String shown =
-                host + " shows the host key " + Plain.of(key.path("type")) + " " + Plain.of(key.path("fingerprint"));
+        DeviceAddress device = DeviceAddress.parse(host);
+        HostKeyDto key = Call.of(CredentialsApi.FETCH_HOST_KEY)
+                .body(new HostKeyRequestDto(device.host(), device.port()))
+                .send(api);
+        String shown = Plain.line("{} shows the host key {} {}", host, key.type(), key.fingerprint());
         boolean isAccepted = fingerprints.isEmpty()
                 ? terminal.agrees(shown + ". Is it the device's?")
-                : fingerprints.contains(key.path("fingerprint").asText());
+                : fingerprints.contains(key.fingerprint());
         if (!isAccepted) {
             throw new WrongInputException(shown + ", which was not accepted; nothing was stored");
         }
-        return key.path("known-hosts").asText();
+        return key.knownHosts();
     }
 
     private ObjectNode files() throws IOException {
-        ObjectNode files = JsonNodeFactory.instance.objectNode();
+        ObjectNode files = Json.object();
         for (String source : sources) {
             read(source, files);
         }

@@ -2,6 +2,7 @@ package dev.trimtab.cli.grammar;
 
 import dev.trimtab.cli.common.Terminal;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The headings of {@code trimtab --help} and of the reference, in their order. */
@@ -34,5 +35,14 @@ public enum Job {
      */
     public TopCommand command(int rank, String name, Function<Terminal, Object> maker) {
         return new TopCommand(name, List.of(), this, rank, maker);
+    }
+
+    /** The same for a command that {@code body} declares. */
+    public TopCommand declare(int rank, String name, Consumer<Declaration> body) {
+        return command(rank, name, terminal -> {
+            var command = new Declaration(terminal, name);
+            body.accept(command);
+            return command;
+        });
     }
 }

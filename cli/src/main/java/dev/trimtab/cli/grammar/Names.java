@@ -4,35 +4,45 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.models.ModelsApi;
+import dev.trimtab.contract.reviews.ReviewsApi;
+import dev.trimtab.contract.server.ServerApi;
+import dev.trimtab.contract.targets.TargetsApi;
+import dev.trimtab.contract.transactions.TransactionsApi;
+import dev.trimtab.contract.workflows.WorkflowsApi;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The kinds of names that a server knows, and where it lists them.
+ * One kind of names that a server knows, and where it lists them.
  *
- * <p>In a URL, <code>{target}</code> stands for the command's target and <code>{first}</code> for its first argument.
+ * <p>In a URL, <code>{target}</code> stands for the command's target and <code>{name}</code> for its first argument.
  */
 public final class Names {
-    public static final Names APPROVALS = new Names("/api/v1/approvals", "approvals/id");
-    public static final Names BACKENDS =
-            new Names("/api/v1/targets/system/data?path=/system/targets/target[name={target}]/backend", "name");
+
+    public static final Names APPROVALS = new Names(ReviewsApi.LIST_APPROVALS.path(), "approvals/id");
+    public static final Names BACKENDS = new Names(
+            TargetsApi.GET_DATA.url("system") + "?path=/system/targets/target[name={target}]/backend", "name");
     public static final Names CREDENTIALS =
-            new Names("/api/v1/targets/system/data?path=/system/credentials", "credential/name");
-    public static final Names GROUPS = new Names("/api/v1/users", "users/groups");
-    public static final Names INSTANCES = new Names("/api/v1/workflow-instances", "instances/id");
-    public static final Names MEMBERS = new Names("/api/v1/cluster", "nodes/name");
-    public static final Names MODELS = new Names("/api/v1/models", "models/name");
-    public static final Names MODEL_IDS = new Names("/api/v1/models", "models/name");
-    public static final Names MODEL_VERSIONS = new Names("/api/v1/models", "models/version");
-    public static final Names PENDING_COMMITS = new Names("/api/v1/pending-commits", "commits/id");
-    public static final Names REQUESTS = new Names("/api/v1/change-requests", "changeRequests/id");
-    public static final Names SERVICE_ACCOUNTS = new Names("/api/v1/service-accounts", "serviceAccounts/name");
-    public static final Names TARGETS = new Names("/api/v1/targets", "targets/name");
-    public static final Names TOKENS = new Names("/api/v1/service-accounts/{first}", "tokens/name");
-    public static final Names TRANSACTIONS = new Names("/api/v1/transactions", "transactions/transaction");
-    public static final Names USERS = new Names("/api/v1/users", "users/name");
-    public static final Names WORKFLOWS = new Names("/api/v1/workflows", "workflows/name");
+            new Names(TargetsApi.GET_DATA.url("system") + "?path=/system/credentials", "credential/name");
+    public static final Names GROUPS = new Names(IdentityApi.LIST_USERS.path(), "users/groups");
+    public static final Names INSTANCES = new Names(WorkflowsApi.LIST_WORKFLOW_INSTANCES.path(), "instances/id");
+    public static final Names MEMBERS = new Names(ServerApi.GET_CLUSTER.path(), "nodes/name");
+    public static final Names MODELS = new Names(ModelsApi.LIST_MODELS.path(), "models/name");
+    public static final Names MODEL_IDS = new Names(ModelsApi.LIST_MODELS.path(), "models/name");
+    public static final Names MODEL_VERSIONS = new Names(ModelsApi.LIST_MODELS.path(), "models/version");
+    public static final Names PENDING_COMMITS = new Names(TransactionsApi.LIST_PENDING_COMMITS.path(), "commits/id");
+    public static final Names REQUESTS = new Names(ReviewsApi.LIST_CHANGE_REQUESTS.path(), "changeRequests/id");
+    public static final Names SERVICE_ACCOUNTS =
+            new Names(IdentityApi.LIST_SERVICE_ACCOUNTS.path(), "serviceAccounts/name");
+    public static final Names TARGETS = new Names(TargetsApi.LIST_TARGETS.path(), "targets/name");
+    public static final Names TOKENS = new Names(IdentityApi.GET_SERVICE_ACCOUNT.path(), "tokens/name");
+    public static final Names TRANSACTIONS =
+            new Names(TransactionsApi.LIST_TRANSACTIONS.path(), "transactions/transaction");
+    public static final Names USERS = new Names(IdentityApi.LIST_USERS.path(), "users/name");
+    public static final Names WORKFLOWS = new Names(WorkflowsApi.LIST_WORKFLOWS.path(), "workflows/name");
 
     private final String url;
     private final String members;
@@ -45,7 +55,7 @@ public final class Names {
 
     /** Asks the server for the names; none if the URL needs a target or an argument that is empty. */
     public List<String> read(ApiClient api, String target, String first) {
-        if ((url.contains("{target}") && target.isEmpty()) || (url.contains("{first}") && first.isEmpty())) {
+        if ((url.contains("{target}") && target.isEmpty()) || (url.contains("{name}") && first.isEmpty())) {
             return List.of();
         }
         return entries(api, target, first)
@@ -93,7 +103,7 @@ public final class Names {
     }
 
     private static String filled(String template, String target, String first) {
-        return template.replace("{target}", target).replace("{first}", first);
+        return template.replace("{target}", target).replace("{name}", first);
     }
 
     private static Stream<JsonNode> each(JsonNode node) {

@@ -3,7 +3,6 @@ package dev.trimtab.cli.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -27,19 +26,15 @@ final class TimelineText {
         for (JsonNode stage : timeline.path("stages")) {
             double start = Math.max(0, stage.path("start-ms").asDouble());
             double took = stage.path("duration-ms").asDouble();
-            table.row(List.of(
-                    Plain.of(stage.path("stage")),
+            table.row(
+                    stage.path("stage"),
                     String.format(Locale.ROOT, "%8.2f ms", start),
                     String.format(Locale.ROOT, "%8.2f ms", took),
                     " ".repeat((int) (BAR * start / total)) + "#".repeat(Math.max(1, (int) (BAR * took / total))),
-                    Plain.of(stage.path("outcome")),
-                    stage.has("detail") ? Plain.of(stage.path("detail")) : backend(stage)));
+                    stage.path("outcome"),
+                    stage.has("detail") ? stage.path("detail") : backend(stage));
         }
-        List<String> lines = new ArrayList<>(table.lines());
-        if (timeline.has("trace")) {
-            lines.add("trace " + Plain.of(timeline.path("trace")));
-        }
-        return lines;
+        return table.and().addPresent("trace {}", timeline.path("trace")).toList();
     }
 
     private static String backend(JsonNode stage) {

@@ -3,20 +3,23 @@ package dev.trimtab.cli.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.ChangePrinter;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.ServerEvents;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.transactions.TransactionDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +94,8 @@ public final class WatchCommand implements Callable<Integer> {
 
     private void happened(ApiClient api, String name, JsonNode data) {
         switch (name) {
-            case "transaction" -> edits(api, data).ifPresent(change -> print(name, change, changed(change)));
+            case "transaction" ->
+                edits(api, data).ifPresent(change -> print(name, change, changed(TransactionDto.of(change))));
             case "answer" -> tell(name, data, "target", Plain.time(data.path("time")) + "  " + answer(data));
             case "target" -> {
                 String state = state(data);
@@ -129,9 +133,10 @@ public final class WatchCommand implements Callable<Integer> {
         }
         JsonNode whole;
         try {
-            whole = api.send(ApiRequest.get("/api/v1/transactions/"
-                            + transaction.path("transaction").asText()))
-                    .body();
+            whole = Call.of(
+                            TransactionsApi.GET_TRANSACTION,
+                            transaction.path("transaction").asText())
+                    .json(api);
         } catch (RefusedException _) {
             return Optional.empty();
         }
@@ -148,24 +153,34 @@ public final class WatchCommand implements Callable<Integer> {
         return found ? Optional.of(whole) : Optional.empty();
     }
 
-    private List<String> changed(JsonNode change) {
-        String comment = Plain.of(change.path("comment"));
-        List<String> lines = new ArrayList<>();
-        lines.add(Plain.time(change.path("time")) + "  transaction " + Plain.of(change.path("transaction")) + " by "
-                + Plain.of(change.path("principal")) + (comment.isEmpty() ? "" : ": " + comment));
-        printer.difference(change.path("targets")).forEach(line -> lines.add("  " + line));
-        return lines;
+    private List<String> changed(TransactionDto change) {
+        return new Lines()
+                .add(
+                        "{}  transaction {} by {}{}",
+                        change.time(),
+                        change.transaction(),
+                        change.principal(),
+                        Plain.part(": {}", change.comment()))
+                .addIndented(printer.difference(ChangeText.targets(change)))
+                .toList();
     }
 
     private static String answer(JsonNode data) {
-        String reason = Plain.of(data.path("reason"));
-        return Plain.of(data.path("target")) + ": revision " + Plain.of(data.path("revision")) + " "
-                + Plain.of(data.path("status")) + (reason.isEmpty() ? "" : ": " + reason);
+        return Plain.line(
+                "{}: revision {} {}{}",
+                data.path("target"),
+                data.path("revision"),
+                data.path("status"),
+                Plain.part(": {}", data.path("reason")));
     }
 
     private static String state(JsonNode data) {
         JsonNode state = data.path("state");
-        return Plain.of(data.path("model")) + " " + Plain.of(data.path("version")) + ", connection "
-                + Plain.of(state.path("connection")) + ", sync " + Plain.of(state.path("sync"));
+        return Plain.line(
+                "{} {}, connection {}, sync {}",
+                data.path("model"),
+                data.path("version"),
+                state.path("connection"),
+                state.path("sync"));
     }
 }

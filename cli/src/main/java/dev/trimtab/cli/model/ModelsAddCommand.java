@@ -1,17 +1,22 @@
 package dev.trimtab.cli.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.credentials.CredentialsApi;
+import dev.trimtab.contract.credentials.DeviceModelDto;
+import dev.trimtab.contract.credentials.DeviceModelRequestDto;
+import dev.trimtab.contract.models.ModelsApi;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -143,13 +148,9 @@ final class ModelsAddCommand implements Callable<Integer> {
             putProcess(process, body.putObject("process"));
         }
         try (ApiClient api = server.connect()) {
-            var request = new ApiRequest("PUT", ResourceUrls.model(name, version))
-                    .body(body)
-                    .longerBy(LOAD_MAX);
-            var answer = api.send(options.apply(request));
-            answer.body()
-                    .path("warnings")
-                    .forEach(warning -> terminal.err().println("trimtab: warning: " + warning.asText()));
+            var call = Call.of(ModelsApi.ADD_MODEL, name, version).rawBody(body).longerBy(LOAD_MAX);
+            Answer answer = api.send(options.apply(call.request()));
+            ApiChangeDto.of(answer.body()).warningsOrEmpty().forEach(terminal::warn);
             return options.dryRun()
                     ? output.print(answer, "model " + name + " " + version + " loads; nothing was changed")
                     : output.print(answer, options);
@@ -169,18 +170,16 @@ final class ModelsAddCommand implements Callable<Integer> {
         if (credentials == null) {
             throw new WrongInputException("--from-device needs --credentials");
         }
-        ObjectNode question = DeviceAddress.parse(device).put("credentials", credentials);
-        implemented.forEach(question.putArray("implement")::add);
-        if (profile != null) {
-            question.put("profile", profile);
-        }
+        DeviceAddress address = DeviceAddress.parse(device);
+        var question = new DeviceModelRequestDto(
+                address.host(), address.port(), credentials, profile, List.copyOf(implemented));
         try (ApiClient api = server.connect()) {
-            JsonNode found = api.send(new ApiRequest("POST", "/api/v1/netconf/model")
-                            .body(question)
-                            .longerBy(LOAD_MAX))
-                    .body();
-            found.path("warnings").forEach(warning -> terminal.warn(Plain.of(warning)));
-            return found.withObjectProperty("model");
+            DeviceModelDto found = Call.of(CredentialsApi.FETCH_DEVICE_MODEL)
+                    .body(question)
+                    .longerBy(LOAD_MAX)
+                    .send(api);
+            found.warnings().forEach(warning -> terminal.warn(Plain.of(warning)));
+            return found.model() instanceof ObjectNode model ? model : Json.object();
         }
     }
 

@@ -1,12 +1,13 @@
 package dev.trimtab.cli.model;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.Files;
-import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.models.ModelSourceDto;
+import dev.trimtab.contract.models.SourceFileDto;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,23 +35,20 @@ public final class YangFiles {
      * @throws WrongInputException when a file cannot be read, there is none, or none is of a module that is to be implemented
      */
     public ObjectNode entry(Set<String> implemented) throws IOException {
-        ObjectNode entry = Json.object();
-        ArrayNode sources = entry.putArray("source");
+        List<SourceFileDto> sources = new ArrayList<>();
         Set<String> unmatched = new LinkedHashSet<>(implemented);
         for (Map.Entry<String, Path> file : files().entrySet()) {
             String module = file.getKey().replaceFirst("(@[^@]*)?\\.yang$", "");
             Set<String> meant =
                     implemented.stream().filter(name -> matches(name, module)).collect(Collectors.toSet());
             unmatched.removeAll(meant);
-            sources.addObject()
-                    .put("file-name", file.getKey())
-                    .put("text", Files.text(file.getValue()))
-                    .put("implemented", implemented.isEmpty() || !meant.isEmpty());
+            boolean isImplemented = implemented.isEmpty() || !meant.isEmpty();
+            sources.add(new SourceFileDto(file.getKey(), Files.text(file.getValue()), isImplemented));
         }
         if (!unmatched.isEmpty()) {
             throw new WrongInputException("no file is of module " + String.join(", ", unmatched));
         }
-        return entry;
+        return new ModelSourceDto(sources).toJson();
     }
 
     private static boolean matches(String pattern, String module) {

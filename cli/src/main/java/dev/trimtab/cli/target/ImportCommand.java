@@ -1,10 +1,8 @@
 package dev.trimtab.cli.target;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ExitCode;
@@ -12,16 +10,21 @@ import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.targets.ImportPreviewDto;
+import dev.trimtab.contract.targets.TargetSettingsDto;
+import dev.trimtab.contract.targets.TargetStateDto;
+import dev.trimtab.contract.targets.TargetsApi;
+import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -100,54 +103,58 @@ public final class ImportCommand implements Callable<Integer> {
         if (netconf && address.isEmpty()) {
             throw new WrongInputException("--netconf is for a new target, and needs --address");
         }
-        String query = backend.isEmpty() ? "" : "?backend=" + URLEncoder.encode(backend, StandardCharsets.UTF_8);
-        String url = ResourceUrls.target(target) + "/import" + query;
         try (ApiClient api = server.connect()) {
             if (!address.isEmpty()) {
-                api.send(new ApiRequest("POST", "/api/v1/targets").body(settings()));
+                Call.of(TargetsApi.ADD_TARGET).body(settings()).json(api);
             }
-            var progress =
-                    new ImportProgress(api, ResourceUrls.target(target) + "/import/progress" + query, terminal.err());
-            JsonNode found = progress.during(() -> preview(api, url));
+            var progress = new ImportProgress(
+                    api, Call.of(TargetsApi.GET_IMPORT_PROGRESS, target).filter("backend", backend), terminal.err());
+            JsonNode preview = progress.during(() -> preview(api));
+            var found = ImportPreviewDto.of(preview);
             if (dryRun) {
-                output.print(found, () -> lines(found));
+                List<String> configuration =
+                        found.configuration().toPrettyString().lines().toList();
+                output.print(
+                        preview,
+                        () -> new Lines()
+                                .addEach("{}", configuration)
+                                .addAll(left(found))
+                                .toList());
                 return ExitCode.OK;
             }
-            var request = new ApiRequest("POST", url).longerBy(UNLIMITED);
-            JsonNode answer =
-                    progress.during(() -> api.send(approval.addTo(request)).body());
-            output.print(answer, () -> {
-                List<String> lines = new ArrayList<>(ChangeText.committed(answer));
-                lines.addAll(left(found));
-                return lines;
-            });
-            return waits
-                    ? awaitBackends(api, progress, answer.path("transaction").asLong())
-                    : ExitCode.OK;
+            var call = Call.of(TargetsApi.IMPORT_CONFIGURATION, target)
+                    .filter("backend", backend)
+                    .longerBy(UNLIMITED);
+            JsonNode answer = progress.during(() -> approval.addTo(call).json(api));
+            var change = ApiChangeDto.of(answer);
+            output.print(
+                    answer,
+                    () -> new Lines()
+                            .addAll(ChangeText.committed(change))
+                            .addAll(left(found))
+                            .toList());
+            return waits ? awaitBackends(api, progress, change.transactionOr(0L)) : ExitCode.OK;
         }
     }
 
     /** @param transaction 0 if the import has changed nothing */
     private int awaitBackends(ApiClient api, ImportProgress progress, long transaction) throws InterruptedException {
-        JsonNode targets =
-                transaction == 0 ? MissingNode.getInstance() : progress.during(() -> results(api, transaction));
-        JsonNode state = progress.during(() -> settledState(api));
-        if (state.path("sync").asText().equals("refused")) {
-            terminal.err().println(target + ": refused: " + Plain.of(state.path("last-error")));
+        List<ApiTargetChangeDto> targets =
+                transaction == 0 ? List.of() : progress.during(() -> results(api, transaction));
+        TargetStateDto state = progress.during(() -> settledState(api));
+        if ("refused".equals(state.sync())) {
+            terminal.err().println(target + ": refused: " + Plain.of(state.lastError()));
             return ExitCode.REFUSED;
         }
         targets.forEach(one -> terminal.err().println(ChangeText.target(one)));
-        return targets.valueStream().anyMatch(one -> one.path("status").asText().equals("refused"))
-                ? ExitCode.REFUSED
-                : ExitCode.OK;
+        return targets.stream().anyMatch(one -> "refused".equals(one.status())) ? ExitCode.REFUSED : ExitCode.OK;
     }
 
-    private static JsonNode results(ApiClient api, long transaction) throws InterruptedException {
+    private static List<ApiTargetChangeDto> results(ApiClient api, long transaction) throws InterruptedException {
         while (true) {
-            JsonNode now = api.send(ApiRequest.get("/api/v1/transactions/" + transaction))
-                    .body()
-                    .path("targets");
-            if (now.valueStream().noneMatch(one -> one.path("status").asText().matches(WAITING))) {
+            List<ApiTargetChangeDto> now = ChangeText.targets(
+                    Call.of(TransactionsApi.GET_TRANSACTION, transaction).send(api));
+            if (now.stream().noneMatch(one -> one.statusOr("").matches(WAITING))) {
                 return now;
             }
             TimeUnit.SECONDS.sleep(1);
@@ -155,12 +162,12 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     /** After an import, a backend is sent again what it has refused. A refusal counts at the second poll, since states are published with a delay. */
-    private JsonNode settledState(ApiClient api) throws InterruptedException {
+    private TargetStateDto settledState(ApiClient api) throws InterruptedException {
         String last = "";
         while (true) {
-            JsonNode state =
-                    api.send(ApiRequest.get(ResourceUrls.target(target))).body().path("state");
-            String sync = state.path("sync").asText();
+            TargetStateDto state =
+                    Call.of(TargetsApi.GET_TARGET, target).send(api).stateOr(new TargetStateDto());
+            String sync = state.syncOr("");
             if (sync.equals("refused") ? sync.equals(last) : !sync.matches(WAITING)) {
                 return state;
             }
@@ -169,14 +176,12 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private ObjectNode settings() {
+    private TargetSettingsDto settings() {
         String[] parts = model.split("/", 2);
         if (parts.length != 2) {
             throw new WrongInputException("--model is the name and the version, such as openconfig/1.0.0");
         }
-        ObjectNode settings = JsonNodeFactory.instance.objectNode();
-        settings.put("name", target).put("model", parts[0]).put("version", parts[1]);
-        ObjectNode connection = settings.putObject("connection").put("address", address);
+        ObjectNode connection = Json.object().put("address", address);
         if (netconf) {
             connection.put("protocol", "netconf").put("port", DeviceAddress.PORT);
         }
@@ -192,14 +197,21 @@ public final class ImportCommand implements Callable<Integer> {
         if (!credentials.isEmpty()) {
             connection.put("credentials", credentials);
         }
-        return settings;
+        return new TargetSettingsDto()
+                .withName(target)
+                .withModel(parts[0])
+                .withVersion(parts[1])
+                .withConnection(connection);
     }
 
     /** The connection to a new device takes a moment. */
-    private static JsonNode preview(ApiClient api, String url) throws InterruptedException {
+    private JsonNode preview(ApiClient api) throws InterruptedException {
         for (int i = 1; ; i++) {
             try {
-                return api.send(ApiRequest.get(url).longerBy(UNLIMITED)).body();
+                return Call.of(TargetsApi.PREVIEW_IMPORT, target)
+                        .filter("backend", backend)
+                        .longerBy(UNLIMITED)
+                        .json(api);
             } catch (RefusedException e) {
                 if (i == TRIES || e.problem().status() != 503) {
                     throw e;
@@ -209,22 +221,9 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> lines(JsonNode found) {
-        List<String> lines = new ArrayList<>(found.path("configuration")
-                .toPrettyString()
-                .lines()
-                .map(Plain::safe)
-                .toList());
-        lines.addAll(left(found));
-        return lines;
-    }
-
-    private static List<String> left(JsonNode found) {
-        List<String> lines = new ArrayList<>();
-        for (JsonNode one : found.path("foreign")) {
-            lines.add("left on the device: " + Plain.of(one.path("path")) + ": " + Plain.of(one.path("message")) + " ("
-                    + Plain.of(one.path("rule")) + ")");
-        }
-        return lines;
+    private static List<String> left(ImportPreviewDto found) {
+        return found.foreign().stream()
+                .map(one -> Plain.line("left on the device: {}: {} ({})", one.path(), one.message(), one.rule()))
+                .toList();
     }
 }

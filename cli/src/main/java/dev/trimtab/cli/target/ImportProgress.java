@@ -1,10 +1,10 @@
 package dev.trimtab.cli.target;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
+import dev.trimtab.contract.targets.ImportProgressDto;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -17,18 +17,18 @@ final class ImportProgress {
     private static final long POLL_SECONDS = 2;
 
     private final ApiClient api;
-    private final String url;
+    private final Call<Void, ImportProgressDto> poll;
     private final PrintWriter err;
     private String shown = "";
 
-    ImportProgress(ApiClient api, String url, PrintWriter err) {
+    ImportProgress(ApiClient api, Call<Void, ImportProgressDto> poll, PrintWriter err) {
         this.api = api;
-        this.url = url;
+        this.poll = poll;
         this.err = err;
     }
 
     /** Returns what the call returns. Fails if the server stops answering meanwhile. */
-    JsonNode during(Callable<JsonNode> call) throws InterruptedException {
+    <T> T during(Callable<T> call) throws InterruptedException {
         var answer = new FutureTask<>(call);
         Thread.ofVirtual().start(answer);
         try {
@@ -49,7 +49,7 @@ final class ImportProgress {
     private void show() {
         String line;
         try {
-            line = Plain.of(api.send(ApiRequest.get(url)).body().path("progress"));
+            line = Plain.of(poll.send(api).progress());
         } catch (RefusedException _) {
             return; // the server is alive, and the import's own answer will say what is wrong
         }

@@ -1,18 +1,35 @@
 package dev.trimtab.cli.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiEditDto;
+import dev.trimtab.contract.common.ApiEffectDto;
+import dev.trimtab.contract.common.ApiMigratedDto;
+import dev.trimtab.contract.common.ApiMigrationNoteDto;
+import dev.trimtab.contract.common.ApiObjectionDto;
+import dev.trimtab.contract.common.ApiPendingCommitDto;
+import dev.trimtab.contract.common.ApiPreviewDto;
+import dev.trimtab.contract.common.ApiProblemDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.transactions.TransactionDto;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** What a change led to, or would lead to, as the API's document says it; for people. */
+/** What a change led to, or would lead to; for people. */
 public final class ChangeText {
+
     /**
      * One line.
      *
      * @param kind what happened to the text
      */
-    public record Line(Kind kind, String text) {}
+    public record Line(Kind kind, String text) {
+        static Line of(Kind kind, String template, @Nullable Object... values) {
+            return new Line(kind, Plain.line(template, values));
+        }
+    }
 
     /** Whether a line says what goes or what comes. */
     public enum Kind {
@@ -24,30 +41,29 @@ public final class ChangeText {
     private ChangeText() {}
 
     /** {@code transaction 7 committed} and a line for each target. */
-    public static List<String> committed(JsonNode change) {
-        List<String> lines = new ArrayList<>();
-        if (change.path("changed").asBoolean(true)) {
-            lines.add("transaction " + Plain.of(change.path("transaction")) + " committed");
-            change.path("targets").forEach(target -> lines.add("  " + target(target)));
+    public static List<String> committed(ApiChangeDto change) {
+        var lines = new Lines();
+        if (change.changed()) {
+            lines.add("transaction {} committed", change.transaction());
+            change.targets().forEach(target -> lines.add("  {}", target(target)));
         } else {
             lines.add("nothing to change");
         }
-        effects(change).forEach(line -> lines.add(line.text()));
-        JsonNode pending = change.path("pending-commit");
-        if (pending.isObject()) {
-            lines.add("it is undone at " + deadline(pending) + " unless you run: trimtab pending confirm "
-                    + Plain.of(pending.path("id")));
+        effects(change.effectsOrEmpty()).forEach(line -> lines.add(line.text()));
+        ApiPendingCommitDto pending = change.pendingCommit();
+        if (pending != null) {
+            lines.add(
+                    "it is undone at {} unless you run: trimtab pending confirm {}", pending.deadline(), pending.id());
         }
-        return withAllocated(lines, change);
+        return withAllocated(lines.toList(), change);
     }
 
     /** What a change or a dry run destroys, below a heading; no line if there is nothing. */
-    public static List<Line> effects(JsonNode change) {
+    public static List<Line> effects(List<ApiEffectDto> effects) {
         List<Line> lines = new ArrayList<>();
-        for (JsonNode effect : change.path("effects")) {
-            String place = Plain.of(effect.path(effect.path("system").asText().isEmpty() ? "backend" : "system"));
-            String target = Plain.of(effect.path("target")) + (place.isEmpty() ? "" : ", " + place);
-            lines.add(new Line(Kind.REMOVED, "! " + target + ": " + Plain.of(effect.path("text"))));
+        for (ApiEffectDto effect : effects) {
+            String place = effect.system().isEmpty() ? effect.backend() : effect.system();
+            lines.add(Line.of(Kind.REMOVED, "! {}{}: {}", effect.target(), Plain.part(", {}", place), effect.text()));
         }
         if (!lines.isEmpty()) {
             lines.addFirst(new Line(Kind.OTHER, "effects that an undo cannot repair:"));
@@ -56,82 +72,56 @@ public final class ChangeText {
     }
 
     /** Why a change would not be committed as it is. */
-    public static List<Line> objections(JsonNode change) {
-        return change.path("objections")
-                .valueStream()
-                .map(one -> new Line(
-                        Kind.OTHER,
-                        (one.path("outcome").asText().equals("deny")
-                                        ? "as a direct write it would be refused: "
-                                        : "it would not be made at once: ")
-                                + Plain.of(one.path("detail"))))
+    public static List<Line> objections(List<ApiObjectionDto> objections) {
+        return objections.stream()
+                .map(one -> one.outcome().equals("deny")
+                        ? Line.of(Kind.OTHER, "as a direct write it would be refused: {}", one.detail())
+                        : Line.of(Kind.OTHER, "it would not be made at once: {}", one.detail()))
                 .toList();
     }
 
-    /** When a pending commit is undone, to the second. */
-    public static String deadline(JsonNode commit) {
-        return Plain.of(commit.path("deadline")).replaceFirst("\\.\\d+", "");
-    }
-
     /** The lines, and then one for each leaf that was allocated a value or kept its own. */
-    public static List<String> withAllocated(List<String> lines, JsonNode change) {
-        List<String> all = new ArrayList<>(lines);
-        change.path("allocated")
-                .forEach(one ->
-                        all.add("allocated " + Plain.of(one.path("path")) + " = " + Plain.of(one.path("value"))));
-        return all;
+    public static List<String> withAllocated(List<String> lines, ApiChangeDto change) {
+        Lines all = new Lines().addAll(lines);
+        change.allocatedOrEmpty().forEach(one -> all.add("allocated {} = {}", one.path(), one.value()));
+        return all.toList();
     }
 
-    /** What became of a transaction at all its backends: {@code applied}, or {@code refused, undone by 8}. */
-    public static String backends(JsonNode transaction) {
-        return transaction.has("undone-by")
-                ? "refused, undone by " + Plain.of(transaction.path("undone-by"))
-                : transaction
-                        .path("targets")
-                        .valueStream()
-                        .map(ChangeText::status)
-                        .filter(status -> !status.isEmpty())
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining(", "));
-    }
-
-    private static String status(JsonNode target) {
-        String status = Plain.of(target.path("status"));
-        return status.equals("applied") && target.has("reason") ? "applied with exceptions" : status;
+    /** The targets of a transaction of the history, in the form that the answer to a change has. */
+    public static List<ApiTargetChangeDto> targets(TransactionDto transaction) {
+        return transaction.targets().stream()
+                .map(target -> ApiTargetChangeDto.of(target.toJson()))
+                .toList();
     }
 
     /** One target of a transaction, such as {@code acme: revision 3, applied}. */
-    public static String target(JsonNode target) {
-        String revision = Plain.of(target.path("revision"));
-        String line = Plain.of(target.path("target")) + (revision.isEmpty() ? "" : ": revision " + revision);
-        String status = Plain.of(target.path("status"));
-        String reason = Plain.of(target.path("reason"));
-        String backends = target.path("backends")
-                .valueStream()
-                .map(backend -> Plain.of(backend.path("name")) + " " + Plain.of(backend.path("status")))
-                .collect(Collectors.joining(", "));
-        return line
-                + (status.isEmpty() ? "" : ", " + status)
-                + (backends.isEmpty() ? "" : " (" + backends + ")")
-                + (reason.isEmpty() ? "" : ": " + reason);
+    public static String target(ApiTargetChangeDto target) {
+        List<String> backends = target.backendsOrEmpty().stream()
+                .map(backend -> backend.name() + " " + backend.status())
+                .toList();
+        return Plain.of(target.target())
+                + Plain.part(": revision {}", target.revision())
+                + Plain.part(", {}", target.status())
+                + Plain.part(" ({})", backends)
+                + Plain.part(": {}", target.reason());
     }
 
     /** Under each target's name the leaves that go, with a minus, and those that come, with a plus. */
-    public static List<Line> difference(JsonNode targets) {
+    public static List<Line> difference(List<ApiTargetChangeDto> targets) {
         List<Line> lines = new ArrayList<>();
-        for (JsonNode target : targets) {
+        for (ApiTargetChangeDto target : targets) {
             lines.add(new Line(Kind.OTHER, target(target)));
             migrated(lines, target);
-            List<JsonNode> all = target.path("edits").valueStream().toList();
-            lines.addAll(edits(all.stream().filter(edit -> !edit.has("service")).toList()));
+            List<ApiEditDto> all = target.editsOrEmpty();
+            lines.addAll(
+                    edits(all.stream().filter(edit -> !edit.serviceOr(false)).toList()));
             List<Line> output =
-                    edits(all.stream().filter(edit -> edit.has("service")).toList());
+                    edits(all.stream().filter(edit -> edit.serviceOr(false)).toList());
             if (!output.isEmpty()) {
                 lines.add(new Line(Kind.OTHER, "  through services:"));
                 lines.addAll(output);
             }
-            if (target.has("only-ownership")) {
+            if (target.onlyOwnershipOr(false)) {
                 lines.add(new Line(Kind.OTHER, "  only the ownership of values changes"));
             }
         }
@@ -139,74 +129,74 @@ public final class ChangeText {
     }
 
     /** What adapters would do, each under the names of its target and system. */
-    public static List<Line> previews(JsonNode previews) {
+    public static List<Line> previews(List<ApiPreviewDto> previews) {
         List<Line> lines = new ArrayList<>();
-        for (JsonNode preview : previews) {
-            String place = Plain.of(preview.path(preview.path("system").asText().isEmpty() ? "backend" : "system"));
-            String outcome = switch (preview.path("outcome").asText()) {
-                case "change" -> " would get:";
-                case "refused" -> " would refuse it:";
-                default -> " gives no preview:";
+        for (ApiPreviewDto preview : previews) {
+            String place = preview.system().isEmpty() ? preview.backend() : preview.system();
+            String outcome = switch (preview.outcome()) {
+                case "change" -> "would get";
+                case "refused" -> "would refuse it";
+                default -> "gives no preview";
             };
-            lines.add(new Line(Kind.OTHER, Plain.of(preview.path("target")) + ": " + place + outcome));
-            preview.path("text").asText().lines().forEach(line -> {
+            lines.add(Line.of(Kind.OTHER, "{}: {} {}:", preview.target(), place, outcome));
+            preview.text().lines().forEach(line -> {
                 Kind kind = line.startsWith("-") ? Kind.REMOVED : line.startsWith("+") ? Kind.ADDED : Kind.OTHER;
-                lines.add(new Line(kind, "    " + Plain.safe(line)));
+                lines.add(Line.of(kind, "    {}", line));
             });
         }
         return lines;
     }
 
     /** The leaves that go, with a minus, and those that come, with a plus. */
-    public static List<Line> edits(Iterable<JsonNode> edits) {
+    public static List<Line> edits(List<ApiEditDto> edits) {
         List<Line> lines = new ArrayList<>();
-        for (JsonNode edit : edits) {
-            String path = Plain.of(edit.path("path"));
-            if (edit.path("before").equals(edit.path("after"))) { // of a secret neither value is shown
-                lines.add(new Line(Kind.ADDED, "+ " + path + " = " + Plain.of(edit.path("after")) + ", changed"));
-                continue;
+        for (ApiEditDto edit : edits) {
+            if (Objects.equals(edit.before(), edit.after())) { // of a secret neither value is shown
+                lines.add(Line.of(Kind.ADDED, "+ {} = {}, changed", edit.path(), edit.after()));
+            } else {
+                add(lines, Kind.REMOVED, "- " + edit.path(), edit.before());
+                add(lines, Kind.ADDED, "+ " + edit.path(), edit.after());
             }
-            add(lines, Kind.REMOVED, "- " + path, edit.path("before"));
-            add(lines, Kind.ADDED, "+ " + path, edit.path("after"));
         }
         return lines;
     }
 
     /** What a migration did not carry over as it was, each with its reason; or why there is none. */
-    private static void migrated(List<Line> lines, JsonNode target) {
-        for (JsonNode note : target.path("migrated").path("notes")) {
-            String reason = "  (" + Plain.of(note.path("reason")) + ")";
-            if (note.has("before")) {
-                String from = Plain.of(note.has("from") ? note.path("from") : note.path("to"));
-                lines.add(new Line(Kind.REMOVED, "- " + from + " = " + Plain.of(note.path("before")) + reason));
+    private static void migrated(List<Line> lines, ApiTargetChangeDto target) {
+        for (ApiMigrationNoteDto note : notes(target)) {
+            if (note.before() != null) {
+                lines.add(Line.of(
+                        Kind.REMOVED, "- {} = {}  ({})", note.fromOr(note.toOr("")), note.before(), note.reason()));
             }
-            if (note.has("after")) {
-                String to = Plain.of(note.has("to") ? note.path("to") : note.path("from"));
-                lines.add(new Line(Kind.ADDED, "+ " + to + " = " + Plain.of(note.path("after")) + reason));
+            if (note.after() != null) {
+                lines.add(Line.of(
+                        Kind.ADDED, "+ {} = {}  ({})", note.toOr(note.fromOr("")), note.after(), note.reason()));
             }
         }
-        JsonNode problem = target.path("problem");
-        if (!problem.isMissingNode()) {
-            lines.add(new Line(Kind.OTHER, "  cannot be migrated: " + Plain.of(problem.path("detail"))));
-            problem.path("violations")
-                    .forEach(violation -> lines.add(new Line(
-                            Kind.OTHER,
-                            "  " + Plain.of(violation.path("path")) + ": " + Plain.of(violation.path("message")))));
+        ApiProblemDto problem = target.problem();
+        if (problem != null) {
+            lines.add(Line.of(Kind.OTHER, "  cannot be migrated: {}", problem.detail()));
+            problem.violationsOrEmpty()
+                    .forEach(one -> lines.add(Line.of(Kind.OTHER, "  {}: {}", one.path(), one.message())));
         }
+    }
+
+    /** The notes of a target's migration; none if it has no migration. */
+    public static List<ApiMigrationNoteDto> notes(ApiTargetChangeDto target) {
+        ApiMigratedDto migrated = target.migrated();
+        return migrated == null ? List.of() : migrated.notes();
     }
 
     /** A line a leaf; entries of a list that is written as a whole are one value, since only the model knows their keys. */
-    private static void add(List<Line> lines, Kind kind, String start, JsonNode value) {
-        if (value.isObject() && !value.isEmpty()) {
-            value.properties()
-                    .forEach(member -> add(lines, kind, start + "/" + name(member.getKey()), member.getValue()));
-        } else if (!value.isMissingNode()) {
-            lines.add(new Line(kind, start + " = " + Plain.of(value)));
+    private static void add(List<Line> lines, Kind kind, String start, @Nullable JsonNode value) {
+        if (value != null && value.isObject() && !value.isEmpty()) {
+            value.forEachEntry((name, member) -> add(lines, kind, start + "/" + withoutModule(name), member));
+        } else if (value != null) {
+            lines.add(Line.of(kind, "{} = {}", start, value));
         }
     }
 
-    /** Without its module's name. */
-    private static String name(String member) {
-        return Plain.safe(member.substring(member.indexOf(':') + 1));
+    private static String withoutModule(String member) {
+        return member.substring(member.indexOf(':') + 1);
     }
 }

@@ -1,9 +1,11 @@
 package dev.trimtab.cli.text;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Rows under headings, each column as wide as its widest cell. */
 public final class Table {
@@ -18,6 +20,15 @@ public final class Table {
                 .toList());
     }
 
+    public Table(String... headings) {
+        this(List.of(headings));
+    }
+
+    /** Adds a row of values, which {@link Plain#of} turns into text. */
+    public void row(@Nullable Object... values) {
+        row(Arrays.stream(values).map(Plain::of).toList());
+    }
+
     /** Adds a row, with as many cells as there are headings. */
     public void row(List<String> cells) {
         if (cells.size() != rows.getFirst().size()) {
@@ -26,9 +37,18 @@ public final class Table {
         rows.add(cells.stream().map(Plain::safe).toList());
     }
 
+    public boolean hasRows() {
+        return rows.size() > 1;
+    }
+
     /** One line a row, the headings first. */
     public List<String> lines() {
         return aligned(rows);
+    }
+
+    /** The same, to add lines below. */
+    public Lines and() {
+        return new Lines().addAll(lines());
     }
 
     /** Cells under one another; nothing follows the last cell of a line that has text. */

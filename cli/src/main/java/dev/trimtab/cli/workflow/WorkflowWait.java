@@ -1,54 +1,63 @@
 package dev.trimtab.cli.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
-import java.io.IOException;
-import java.time.Duration;
+import dev.trimtab.contract.workflows.WorkflowInstanceDto;
+import dev.trimtab.contract.workflows.WorkflowWaitingDto;
+import dev.trimtab.contract.workflows.WorkflowsApi;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Option;
+import java.util.function.Supplier;
 
-/** Waiting for an instance of a workflow. */
+/** The option {@code --wait} for an instance of a workflow. */
 final class WorkflowWait {
-    @Option(
-            names = "--wait",
-            paramLabel = "SECONDS",
-            description = "waits up to so long until it has ended, has failed or asks somebody;"
-                    + " ends with 0 only if it is completed")
-    private int seconds;
+    private final Supplier<Integer> seconds;
 
-    /** How the instance stands then. */
-    JsonNode until(JsonNode instance, ApiClient api) throws IOException {
-        JsonNode present = instance;
-        Instant end = Instant.now().plus(Duration.ofSeconds(seconds));
-        while (isBusy(present) && Instant.now().isBefore(end)) {
+    WorkflowWait(Declaration command) {
+        seconds = command.option(
+                "--wait SECONDS",
+                "waits up to so long until it has ended, has failed or asks somebody; ends with 0 only if it is completed",
+                0);
+    }
+
+    /** Waits, prints how the instance stands then, and returns the exit code. */
+    int print(ApiClient api, JsonNode start, OutputOptions output) {
+        JsonNode end = await(api, start);
+        var instance = WorkflowInstanceDto.of(end);
+        output.print(end, () -> WorkflowText.details(instance));
+        return seconds.get() == 0 ? ExitCode.OK : verdict(instance.status());
+    }
+
+    private JsonNode await(ApiClient api, JsonNode start) {
+        JsonNode present = start;
+        Instant end = Instant.now().plusSeconds(seconds.get());
+        while (isBusy(WorkflowInstanceDto.of(present)) && Instant.now().isBefore(end)) {
             try {
                 TimeUnit.SECONDS.sleep(1);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return present;
             }
-            present = api.send(ApiRequest.get(
-                            WorkflowsShowCommand.url(instance.path("id").asText())))
-                    .body();
+            present = Call.of(
+                            WorkflowsApi.GET_WORKFLOW_INSTANCE,
+                            WorkflowInstanceDto.of(start).id())
+                    .json(api);
         }
         return present;
     }
 
-    private static boolean isBusy(JsonNode instance) {
-        return instance.path("status").asText().equals("running")
-                && !instance.path("waiting").has("question");
+    private static boolean isBusy(WorkflowInstanceDto instance) {
+        WorkflowWaitingDto waiting = instance.waiting();
+        return instance.status().equals("running") && (waiting == null || waiting.question() == null);
     }
 
-    int exitCode(JsonNode instance) {
-        return seconds == 0 ? ExitCode.OK : verdict(instance);
-    }
-
-    /** The exit code for where an instance, or a dry run, has got to. */
-    static int verdict(JsonNode run) {
-        return switch (run.path("status").asText()) {
+    /** The exit code for the status of an instance or a dry run. */
+    static int verdict(String status) {
+        return switch (status) {
             case "completed" -> ExitCode.OK;
             case "running" -> ExitCode.NO_VERDICT;
             default -> ExitCode.REFUSED;

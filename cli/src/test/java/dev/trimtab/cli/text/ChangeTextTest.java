@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.cli.text.ChangeText.Kind;
 import dev.trimtab.cli.text.ChangeText.Line;
 import dev.trimtab.client.Json;
+import dev.trimtab.contract.Wire;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiPreviewDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChangeTextTest {
 
     @Test
     void commitIsToldWithTheRevisionAndTheAnswerOfEachTarget() {
-        assertThat(ChangeText.committed(Json.parse("""
+        assertThat(committed("""
                         {"transaction": 7, "changed": true, "targets": [
                           {"target": "acme", "revision": 3, "status": "applied"},
-                          {"target": "beta", "revision": 9, "status": "refused", "reason": "no such slice"}]}""")))
+                          {"target": "beta", "revision": 9, "status": "refused", "reason": "no such slice"}]}"""))
                 .containsExactly(
                         "transaction 7 committed",
                         "  acme: revision 3, applied",
@@ -23,9 +28,9 @@ class ChangeTextTest {
 
     @Test
     void previewsAreIndentedUnderTheirSystemsWithoutControlCharacters() {
-        assertThat(ChangeText.previews(Json.parse("""
+        assertThat(previews("""
                         [{"target": "a", "backend": "default", "system": "git:/r#main", "outcome": "change", "text": "-x\\n+\\u001by\\n"},
-                         {"target": "a", "backend": "core", "system": "", "outcome": "unknown", "text": "it is behind"}]""")))
+                         {"target": "a", "backend": "core", "system": "", "outcome": "unknown", "text": "it is behind"}]"""))
                 .containsExactly(
                         new Line(Kind.OTHER, "a: git:/r#main would get:"),
                         new Line(Kind.REMOVED, "    -x"),
@@ -36,17 +41,16 @@ class ChangeTextTest {
 
     @Test
     void changeOfNothingIsToldAsThat() {
-        assertThat(ChangeText.committed(Json.parse("{\"changed\": false, \"targets\": []}")))
-                .containsExactly("nothing to change");
+        assertThat(committed("{\"changed\": false, \"targets\": []}")).containsExactly("nothing to change");
     }
 
     @Test
     void differenceHasALineForWhatGoesAndOneForWhatComes() {
-        assertThat(ChangeText.difference(Json.parse("""
+        assertThat(difference("""
                         [{"target": "acme", "revision": 4, "edits": [
                           {"path": "/a", "before": 1},
                           {"path": "/b", "before": "x", "after": "y"},
-                          {"path": "/c", "after": [1, 2]}]}]""")))
+                          {"path": "/c", "after": [1, 2]}]}]"""))
                 .containsExactly(
                         new Line(Kind.OTHER, "acme: revision 4"),
                         new Line(Kind.REMOVED, "- /a = 1"),
@@ -57,9 +61,9 @@ class ChangeTextTest {
 
     @Test
     void objectThatComesHasALineForEachLeaf() {
-        assertThat(ChangeText.difference(Json.parse("""
+        assertThat(difference("""
                         [{"target": "acme", "revision": 4, "edits": [{"path": "/c[id=a]", "after":
-                          {"m:id": "a", "m:rate": {"up": 1}, "m:empty": {}, "m:part": [{"m:n": 1}]}}]}]""")))
+                          {"m:id": "a", "m:rate": {"up": 1}, "m:empty": {}, "m:part": [{"m:n": 1}]}}]}]"""))
                 .extracting(Line::text)
                 .containsExactly(
                         "acme: revision 4",
@@ -67,5 +71,17 @@ class ChangeTextTest {
                         "+ /c[id=a]/rate/up = 1",
                         "+ /c[id=a]/empty = {}",
                         "+ /c[id=a]/part = [{\"m:n\":1}]");
+    }
+
+    private static List<String> committed(String json) {
+        return ChangeText.committed(ApiChangeDto.of(Json.parse(json)));
+    }
+
+    private static List<Line> previews(String json) {
+        return ChangeText.previews(Wire.list(ApiPreviewDto::of).apply(Json.parse(json)));
+    }
+
+    private static List<Line> difference(String json) {
+        return ChangeText.difference(Wire.list(ApiTargetChangeDto::of).apply(Json.parse(json)));
     }
 }

@@ -1,73 +1,67 @@
 package dev.trimtab.cli.feature.alarms;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
-import java.util.ArrayList;
+import dev.trimtab.contract.alarms.AlarmDto;
+import dev.trimtab.contract.alarms.AlarmsDto;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The alarm list for people. */
 final class AlarmText {
-    private static final List<String> SEVERITIES = List.of("critical", "major", "minor", "warning", "indeterminate");
     private static final int BENEATH_MAX = 5;
     private static final String INDENT = " ".repeat(10);
 
     private AlarmText() {}
 
-    /** How many need somebody, of one severity and those above it. */
-    static int count(JsonNode list, String least) {
-        return SEVERITIES.subList(0, SEVERITIES.indexOf(least) + 1).stream()
-                .mapToInt(word -> list.path("counts").path(word).asInt())
-                .sum();
-    }
-
     /** Such as {@code 1 critical, 2 minor, 1 shelved}; empty for none. */
-    static String counts(JsonNode list) {
-        return list.path("counts")
-                .propertyStream()
-                .filter(count -> count.getValue().asInt() > 0)
-                .map(count -> count.getValue().asInt() + " " + Plain.safe(count.getKey()))
-                .collect(Collectors.joining(", "));
+    static String counts(AlarmsDto list) {
+        return Plain.of(list.counts().entrySet().stream()
+                .filter(count -> count.getValue() > 0)
+                .map(count -> count.getValue() + " " + count.getKey())
+                .toList());
     }
 
-    static List<String> lines(JsonNode list) {
-        List<String> lines = new ArrayList<>();
-        list.path("unchecked").forEach(reason -> lines.add("not fresh: " + Plain.of(reason)));
-        for (JsonNode alarm : list.path("alarms")) {
-            lines.add("%-9s %s".formatted(Plain.of(alarm.path("severity")), Plain.of(alarm.path("text"))));
-            lines.add(INDENT + Plain.of(alarm.path("advice")));
-            lines.add(INDENT + id(alarm) + "  " + Plain.of(alarm.path("type")) + "  " + Plain.of(alarm.path("resource"))
-                    + "  since " + Plain.time(alarm.path("raised")) + state(alarm));
-            alarm.path("beneath")
-                    .valueStream()
+    /** The lines, or a sentence if there are none. */
+    static List<String> list(AlarmsDto list, boolean shelved) {
+        List<String> lines = lines(list);
+        return lines.isEmpty()
+                ? Lines.of("no {}alarms{}", shelved ? "shelved " : "", Plain.part("; {}", counts(list)))
+                : lines;
+    }
+
+    static List<String> lines(AlarmsDto list) {
+        Lines lines = new Lines().addEach("not fresh: {}", list.unchecked());
+        for (AlarmDto alarm : list.alarms()) {
+            lines.add("%-9s %s".formatted(alarm.severity(), alarm.text()));
+            lines.add(INDENT + alarm.advice());
+            lines.add(
+                    INDENT + "{}  {}  {}  since {}{}",
+                    alarm.id(),
+                    alarm.type(),
+                    alarm.resource(),
+                    alarm.raised(),
+                    state(alarm));
+            alarm.beneath().stream()
                     .limit(BENEATH_MAX)
-                    .forEach(effect ->
-                            lines.add(INDENT + "- " + Plain.of(effect.path("text")) + "  (" + id(effect) + ")"));
-            if (alarm.path("beneathTotal").asInt() > BENEATH_MAX) {
-                lines.add(INDENT + "- and " + (alarm.path("beneathTotal").asInt() - BENEATH_MAX) + " more");
-            }
+                    .forEach(effect -> lines.add(INDENT + "- {}  ({})", effect.text(), effect.id()));
+            lines.addIf(
+                    alarm.beneathTotal() > BENEATH_MAX, INDENT + "- and {} more", alarm.beneathTotal() - BENEATH_MAX);
         }
-        int more = list.path("total").asInt() - list.path("alarms").size();
-        if (more > 0) {
-            lines.add("and " + more + " more; see trimtab alarms --target NAME --limit 1000");
-        }
-        return lines;
+        int more = list.total() - list.alarms().size();
+        return lines.addIf(more > 0, "and {} more; see trimtab alarms --target NAME --limit 1000", more)
+                .toList();
     }
 
-    private static String id(JsonNode alarm) {
-        return Plain.of(alarm.path("id"));
-    }
-
-    private static String state(JsonNode alarm) {
-        String by = alarm.has("operator") ? " by " + Plain.of(alarm.path("operator")) : "";
-        String state = switch (alarm.path("operatorState").asText()) {
+    private static String state(AlarmDto alarm) {
+        String by = Plain.part(" by {}", alarm.operator());
+        String state = switch (alarm.operatorState()) {
             case "ack" -> ", acknowledged" + by;
             case "closed" -> ", closed" + by;
             default -> "";
         };
         return state
-                + (alarm.has("shelf") ? ", on the shelf " + Plain.of(alarm.path("shelf")) : "")
-                + (alarm.has("shelvedUntil") ? ", shelved until " + Plain.time(alarm.path("shelvedUntil")) : "")
-                + (alarm.path("note").asText().isEmpty() ? "" : " (" + Plain.of(alarm.path("note")) + ")");
+                + Plain.part(", on the shelf {}", alarm.shelf())
+                + Plain.part(", shelved until {}", alarm.shelvedUntil())
+                + Plain.part(" ({})", alarm.note());
     }
 }

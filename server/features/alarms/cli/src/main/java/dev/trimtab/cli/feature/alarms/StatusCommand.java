@@ -2,51 +2,39 @@ package dev.trimtab.cli.feature.alarms;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
-import dev.trimtab.cli.common.ServerOptions;
-import dev.trimtab.cli.common.Terminal;
-import dev.trimtab.cli.text.ChangeText;
-import dev.trimtab.cli.text.Plain;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
-import java.io.IOException;
-import java.util.ArrayList;
+import dev.trimtab.contract.alarms.AlarmsApi;
+import dev.trimtab.contract.alarms.AlarmsDto;
+import dev.trimtab.contract.common.ApiPendingCommitDto;
+import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.reviews.ApprovalDto;
+import dev.trimtab.contract.reviews.ChangeRequestsDto;
+import dev.trimtab.contract.reviews.ReviewsApi;
+import dev.trimtab.contract.transactions.PendingCommitsDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
+import dev.trimtab.contract.workflows.WorkflowInstanceDto;
+import dev.trimtab.contract.workflows.WorkflowInstanceListDto;
+import dev.trimtab.contract.workflows.WorkflowWaitingDto;
+import dev.trimtab.contract.workflows.WorkflowsApi;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
+import java.util.stream.Stream;
 
 /** {@code status}: what the portal's first page shows. */
-@Command(
-        name = "status",
-        description = "Shows the alarms, what waits for you, and the rollouts under way.",
-        footer = {"", "It ends with 0 if no alarm needs somebody, with 4 if one does, and with 3 if that is not known."
-        })
-final class StatusCommand implements Callable<Integer> {
+final class StatusCommand {
+    /** An operation of another feature, whose constants and records this one cannot name. */
+    private static final ApiRequest ROLLOUTS =
+            ApiRequest.get("/api/v1/rollouts").query("limit", "1000");
+
     private static final Set<String> UNDER_WAY = Set.of("running", "paused", "catching-up", "going-back", "failed");
-
-    @Mixin
-    private final ServerOptions server;
-
-    @Mixin
-    private final OutputOptions output;
-
-    @Option(
-            names = {"-t", "--target"},
-            paramLabel = "TARGET",
-            description = "only the alarms and rollouts of this target")
-    private String target = "";
-
-    @Option(
-            names = "--fail-on",
-            paramLabel = "SEVERITY",
-            description = "the least severity that makes it end with 4: ${COMPLETION-CANDIDATES}; any without it")
-    private Severity least = Severity.indeterminate;
 
     /** As they are typed. */
     enum Severity {
@@ -57,103 +45,124 @@ final class StatusCommand implements Callable<Integer> {
         critical
     }
 
-    StatusCommand(Terminal terminal) {
-        server = new ServerOptions(terminal);
-        output = new OutputOptions(terminal);
-    }
+    private StatusCommand() {}
 
-    @Override
-    public Integer call() throws IOException {
-        try (ApiClient api = server.connect()) {
-            ObjectNode status = (ObjectNode) api.send(ApiRequest.get(AlarmsCommand.URL)
-                            .query("target", target)
-                            .query("limit", "50"))
-                    .body();
-            Set<String> groups = api.send(ApiRequest.get("/api/v1/me"))
-                    .body()
-                    .path("groups")
-                    .valueStream()
-                    .map(JsonNode::asText)
-                    .collect(Collectors.toSet());
-            add(
-                    status,
-                    "changeRequests",
-                    api.send(ApiRequest.get("/api/v1/change-requests")).body(),
-                    one -> one.path("mayDecide").asBoolean()
-                            && one.path("status").asText().equals("waiting"));
-            add(
-                    status,
-                    "commits",
-                    api.send(ApiRequest.get("/api/v1/pending-commits")).body(),
-                    one -> one.path("may-decide").asBoolean());
-            add(
-                    status,
-                    "instances",
-                    api.send(ApiRequest.get("/api/v1/workflow-instances")
-                                    .query("status", "running")
-                                    .query("limit", "1000"))
-                            .body(),
-                    one -> groups.contains(one.at("/waiting/group").asText()));
-            add(
-                    status,
-                    "rollouts",
-                    api.send(ApiRequest.get("/api/v1/rollouts").query("limit", "1000"))
-                            .body(),
-                    one -> UNDER_WAY.contains(one.path("status").asText())
-                            && (target.isEmpty() || one.path("target").asText().equals(target)));
+    static void declare(Declaration command) {
+        command.describe(
+                "Shows the alarms, what waits for you, and the rollouts under way.",
+                "It ends with 0 if no alarm needs somebody, with 4 if one does, and with 3 if that is not known.");
+        OutputOptions output = command.output();
+        var target = command.optionalTarget("only the alarms and rollouts of this target");
+        var least = command.option(
+                "--fail-on SEVERITY",
+                "the least severity that makes it end with 4: ${COMPLETION-CANDIDATES}; any without it",
+                Severity.indeterminate);
+        command.runs(api -> {
+            JsonNode status = read(api, target.get());
             output.print(status, () -> lines(status));
-            if (AlarmText.count(status, least.name()) > 0) {
+            var alarms = AlarmsDto.of(status);
+            if (Stream.of(Severity.values())
+                    .anyMatch(one ->
+                            one.compareTo(least.get()) >= 0 && alarms.counts().getOrDefault(one.name(), 0) > 0)) {
                 return ExitCode.DIFFERENT;
             }
-            return status.path("fresh").asBoolean() ? ExitCode.OK : ExitCode.NO_VERDICT;
-        }
+            return alarms.fresh() ? ExitCode.OK : ExitCode.NO_VERDICT;
+        });
+    }
+
+    /** The list of alarms, with the entries of four other lists that concern the caller. */
+    private static JsonNode read(ApiClient api, String target) {
+        var status = (ObjectNode) Call.of(AlarmsApi.LIST_ALARMS)
+                .query("target", target)
+                .query("limit", 50)
+                .json(api);
+        List<String> groups = Call.of(IdentityApi.GET_ME).send(api).groups();
+        add(
+                status,
+                "changeRequests",
+                Call.of(ReviewsApi.LIST_CHANGE_REQUESTS).json(api),
+                one -> waitsForCaller(ApprovalDto.of(one)));
+        add(
+                status,
+                "commits",
+                Call.of(TransactionsApi.LIST_PENDING_COMMITS).json(api),
+                one -> ApiPendingCommitDto.of(one).mayDecide());
+        var running = Call.of(WorkflowsApi.LIST_WORKFLOW_INSTANCES)
+                .query("status", "running")
+                .query("limit", 1000);
+        add(
+                status,
+                "instances",
+                running.json(api),
+                one -> groups.contains(waiting(WorkflowInstanceDto.of(one)).groupOr("")));
+        add(
+                status,
+                "rollouts",
+                api.send(ROLLOUTS).body(),
+                one -> UNDER_WAY.contains(one.path("status").asText())
+                        && (target.isEmpty() || one.path("target").asText().equals(target)));
+        return status;
     }
 
     private static void add(ObjectNode status, String list, JsonNode answer, Predicate<JsonNode> wanted) {
         answer.path(list).valueStream().filter(wanted).forEach(status.putArray(list)::add);
     }
 
-    private static List<String> lines(JsonNode status) {
-        List<String> waiting = new ArrayList<>();
-        status.path("changeRequests")
-                .forEach(one -> waiting.add("a change by " + Plain.of(one.path("author")) + ": trimtab requests show "
-                        + Plain.of(one.path("id"))));
-        status.path("commits")
-                .forEach(one -> waiting.add("a commit by " + Plain.of(one.path("principal")) + " is undone at "
-                        + ChangeText.deadline(one) + ": trimtab pending confirm " + Plain.of(one.path("id"))));
-        status.path("instances")
-                .forEach(one -> waiting.add(Plain.of(one.at("/waiting/question")) + ": trimtab workflows show "
-                        + Plain.of(one.path("id"))));
-        List<String> lines = new ArrayList<>(List.of(headline(status, waiting.isEmpty())));
-        lines.addAll(AlarmText.lines(status));
-        section(lines, "Waiting for you", waiting);
-        section(
-                lines,
-                "Rollouts",
-                status.path("rollouts")
-                        .valueStream()
-                        .map(one -> Plain.of(one.path("deployment")) + " " + Plain.of(one.path("version")) + " in "
-                                + Plain.of(one.path("target")) + ": " + Plain.of(one.path("status")) + ", wave "
-                                + Plain.of(one.path("wave")))
-                        .toList());
-        return lines;
+    private static boolean waitsForCaller(ApprovalDto request) {
+        return request.mayDecide() && request.status().equals("waiting");
     }
 
-    private static String headline(JsonNode status, boolean nothingWaits) {
-        String counts = AlarmText.counts(status);
+    private static WorkflowWaitingDto waiting(WorkflowInstanceDto instance) {
+        return instance.waitingOr(new WorkflowWaitingDto("", Instant.EPOCH));
+    }
+
+    private static List<String> lines(JsonNode status) {
+        var waiting = new Lines();
+        for (ApprovalDto one : ChangeRequestsDto.of(status).changeRequests()) {
+            waiting.add("a change by {}: trimtab requests show {}", one.author(), one.id());
+        }
+        for (ApiPendingCommitDto one : PendingCommitsDto.of(status).commits()) {
+            waiting.add(
+                    "a commit by {} is undone at {}: trimtab pending confirm {}",
+                    one.principal(),
+                    one.deadline(),
+                    one.id());
+        }
+        for (WorkflowInstanceDto one : WorkflowInstanceListDto.of(status).instances()) {
+            waiting.add("{}: trimtab workflows show {}", waiting(one).question(), one.id());
+        }
+        var rollouts = new Lines();
+        for (JsonNode one : status.path("rollouts")) {
+            rollouts.add(
+                    "{} {} in {}: {}, wave {}",
+                    one.path("deployment"),
+                    one.path("version"),
+                    one.path("target"),
+                    one.path("status"),
+                    one.path("wave"));
+        }
+        var alarms = AlarmsDto.of(status);
+        Lines lines =
+                new Lines().add(headline(alarms, waiting.toList().isEmpty())).addAll(AlarmText.lines(alarms));
+        section(lines, "Waiting for you", waiting.toList());
+        section(lines, "Rollouts", rollouts.toList());
+        return lines.toList();
+    }
+
+    private static String headline(AlarmsDto alarms, boolean nothingWaits) {
+        String counts = AlarmText.counts(alarms);
         if (!counts.isEmpty()) {
             return "Alarms: " + counts;
         }
-        if (!status.path("fresh").asBoolean()) {
+        if (!alarms.fresh()) {
             return "It is not known whether all is well.";
         }
         return nothingWaits ? "All is well." : "No alarms.";
     }
 
-    private static void section(List<String> lines, String title, List<String> items) {
+    private static void section(Lines lines, String title, List<String> items) {
         if (!items.isEmpty()) {
-            lines.addAll(List.of("", title));
-            items.forEach(item -> lines.add("  " + item));
+            lines.add("").add(title).addIndented(items);
         }
     }
 }

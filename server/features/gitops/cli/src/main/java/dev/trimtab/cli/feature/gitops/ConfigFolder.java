@@ -1,6 +1,5 @@
 package dev.trimtab.cli.feature.gitops;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,14 +22,14 @@ final class ConfigFolder {
      *
      * @param old the texts of its {@link FolderListing}
      */
-    int write(JsonNode files, Set<String> gone, JsonNode old) throws IOException {
+    int write(Map<String, String> files, Set<String> gone, Map<String, String> old) throws IOException {
         int changed = 0;
-        for (String name : gone.stream().filter(old::has).toList()) {
+        for (String name : gone.stream().filter(old::containsKey).toList()) {
             Files.delete(folder.resolve(name));
             changed++;
         }
         Map<String, Path> written = new HashMap<>();
-        for (Map.Entry<String, JsonNode> entry : files.properties()) {
+        for (Map.Entry<String, String> entry : files.entrySet()) {
             Path file = folder.resolve(entry.getKey());
             if (!entry.getKey().matches("[a-z0-9][a-z0-9.-]*(/[\\w%,+][\\w%,+.-]*)+")) {
                 throw new WrongInputException("the server names a file outside the folder: " + entry.getKey());
@@ -42,7 +41,7 @@ final class ConfigFolder {
             }
             if (!entry.getValue().equals(old.get(entry.getKey()))) {
                 Files.createDirectories(file.getParent());
-                Files.writeString(file, entry.getValue().asText());
+                Files.writeString(file, entry.getValue());
                 changed++;
             }
         }

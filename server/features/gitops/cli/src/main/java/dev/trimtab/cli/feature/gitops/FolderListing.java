@@ -1,7 +1,5 @@
 package dev.trimtab.cli.feature.gitops;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.document.ConfigFiles;
 import java.io.IOException;
@@ -10,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What lies in the targets' folders, as the server gets it. It decides nothing: the server reads a listing as it reads a commit. So in a Git
@@ -30,8 +30,8 @@ final class FolderListing {
     private static final Pattern SUBMODULE = Pattern.compile("(?m)^\\s*path\\s*=\\s*\"?(.*?)\"?\\s*$");
     private static final Pattern LIKE_CONFIGURATION = Pattern.compile("(?i)\\.(ya?ml|json)");
 
-    private final ObjectNode texts = Json.object();
-    private final ObjectNode special = Json.object();
+    private final Map<String, String> texts = new LinkedHashMap<>();
+    private final Map<String, String> special = new LinkedHashMap<>();
     private final SortedSet<String> ignored = new TreeSet<>();
     private final Set<Path> submodules = new HashSet<>();
     private boolean isCheckout;
@@ -56,10 +56,8 @@ final class FolderListing {
             }
         }
         // A folder of something else, such as source code, may be large.
-        Set<String> configured = listing.texts
-                .propertyStream()
-                .map(file -> ConfigFiles.target(file.getKey()))
-                .collect(Collectors.toSet());
+        Set<String> configured =
+                listing.texts.keySet().stream().map(ConfigFiles::target).collect(Collectors.toSet());
         listing.ignored.removeIf(name -> !configured.contains(ConfigFiles.target(name))
                 && !LIKE_CONFIGURATION.matcher(name).find());
         return listing;
@@ -134,25 +132,28 @@ final class FolderListing {
     }
 
     /** The text of each file that is read or may be referred to, by its path below the folder. */
-    ObjectNode texts() {
+    Map<String, String> texts() {
         return texts;
     }
 
     /** The targets of which it has something. */
     Set<String> targets() {
-        return Stream.concat(
-                        ignored.stream(),
-                        Stream.concat(texts.propertyStream(), special.propertyStream())
-                                .map(Map.Entry::getKey))
+        return Stream.of(ignored, texts.keySet(), special.keySet())
+                .flatMap(Set::stream)
                 .map(ConfigFiles::target)
                 .collect(Collectors.toSet());
     }
 
-    /** The members of a request. Of a file that is not read, only the name is sent. */
-    ObjectNode body() {
-        ObjectNode body = Json.object();
-        ObjectNode files = body.putObject("files").setAll(texts);
+    /** The files for a request. Of a file that is not read, only the name is sent. */
+    Map<String, String> files() {
+        Map<String, String> files = new LinkedHashMap<>(texts);
         ignored.forEach(name -> files.put(name, ""));
-        return special.isEmpty() ? body : body.set("special", special);
+        return files;
+    }
+
+    /** The kind of each link, submodule or unfit file, by its path; null if there is none. */
+    @Nullable
+    Map<String, String> special() {
+        return special.isEmpty() ? null : special;
     }
 }

@@ -1,28 +1,112 @@
 package dev.trimtab.cli.feature.gitops;
 
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.config.SavedPlan;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.ShowVerb;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.contract.gitops.GitopsApi;
+import dev.trimtab.contract.gitops.RecoveryRequestDto;
+import dev.trimtab.contract.gitops.SyncRequestDto;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The commands of the feature {@code gitops}. */
+/** The feature's commands, and the verbs of {@code git}. */
 public final class GitCommands implements FeatureCommands {
-    static final Names REPOSITORIES = new Names("/api/v1/repositories", "repositories/name");
 
     @Override
     public List<TopCommand> commands() {
         return List.of(
-                Job.GIT.command(1, "export", ExportCommand::new),
-                Job.GIT.command(2, "plan", PlanCommand::new),
-                Job.GIT.command(3, "git", GitCommand::of).noun("repositories", "repository"),
+                Job.GIT.declare(1, "export", FolderCommands::export),
+                Job.GIT.declare(2, "plan", FolderCommands::plan),
+                Job.GIT.declare(3, "git", GitCommands::git).noun("repositories", "repository"),
                 Job.GIT.command(5, "seal", SealCommand::new),
-                Job.GIT.command(6, "recover", RecoverCommand::new));
+                Job.GIT.declare(6, "recover", GitCommands::recover));
     }
 
     @Override
     public Map<String, List<Names>> names() {
-        return Map.of("git NAME", List.of(REPOSITORIES));
+        return Map.of("git NAME", List.of(repositoryNames()));
+    }
+
+    private static Names repositoryNames() {
+        return new Names(GitopsApi.LIST_REPOSITORIES.path(), "repositories/name");
+    }
+
+    private static void git(Declaration git) {
+        git.describe(
+                "Shows the repositories with their commits, errors and latched values, and the targets that are not restored.");
+        git.prints(_ -> Call.of(GitopsApi.LIST_REPOSITORIES), GitText::repositories);
+        ShowVerb.addTo(git, repositoryNames(), "repository", "NAME");
+        sync(git.verb("sync", "Fetches, applies and writes now. Ends with 1 if the repository has an error then."));
+        release(git.verb(
+                "release",
+                "Lets a target that is not restored be sent to its backends and written back. For administrators only.",
+                "They get the target as it is now. If it is still empty, what they have of it is deleted."));
+        KeyCommand.declare(git.verb(
+                "key", "Prints the public key that secrets are sealed to; saves or replaces the sealing key."));
+    }
+
+    private static void sync(Declaration sync) {
+        var name = sync.argument("NAME", "the repository");
+        var rewrite = sync.flag(
+                "--accept-rewrite", "starts over from the branch as it is now: what Git owns and lacks is deleted");
+        sync.prints(
+                _ -> Call.of(GitopsApi.SYNC_REPOSITORY, name.get()).body(new SyncRequestDto(rewrite.get())),
+                GitText::repository,
+                repository -> repository.state().lastError() == null ? ExitCode.OK : ExitCode.REFUSED);
+    }
+
+    private static void release(Declaration release) {
+        var target = release.argument("TARGET", "the target");
+        var yes = release.flag("-y, --yes", "does not ask at a terminal");
+        Terminal terminal = release.terminal();
+        release.runs(api -> {
+            String question =
+                    "Its backends and its repository lose what " + target.get() + " does not have now. Release it?";
+            if (!yes.get() && terminal.isInteractive() && !terminal.agrees(question)) {
+                terminal.err().println("trimtab: nothing was changed");
+                return ExitCode.REFUSED;
+            }
+            Call.of(GitopsApi.RELEASE_TARGET, target.get()).json(api);
+            terminal.out().println("released " + target.get());
+            return ExitCode.OK;
+        });
+    }
+
+    private static void recover(Declaration recover) {
+        recover.describe(
+                "Restores a whole deployment into an empty server, from a Git repository and all others that it names. For administrators only.");
+        var url = recover.argument("URL", "the repository, as the server reaches it");
+        var branch = recover.option("--branch NAME", "main when left out", "main");
+        var folder = recover.option("--folder PATH", "the folder in the repository");
+        var credentials = recover.option("--credentials NAME", "a folder in the server's folder of credentials");
+        var key = recover.optionOf(
+                "--sealing-key FILE", "as 'git key --save' wrote it; needed if there are secrets", Path.class);
+        var inherits = recover.flag(
+                "--inherit-bindings", "accounts that the server has already get the restored bindings that name them");
+        var allocates = recover.flag(
+                "--allocate-again", "service instances get new values for the allocated leaves that their files lack");
+        recover.prints(
+                _ -> {
+                    RecoveryRequestDto body = new RecoveryRequestDto(url.get())
+                            .withBranch(branch.get())
+                            .withFolder(folder.get())
+                            .withCredentials(credentials.get())
+                            .withSealingKey(
+                                    key.get().isPresent()
+                                            ? recover.terminal().text(key.get().get())
+                                            : null)
+                            .withInheritBindings(inherits.get() ? true : null)
+                            .withAllocateAgain(allocates.get() ? true : null);
+                    return Call.of(GitopsApi.RECOVER).body(body).longerBy(SavedPlan.LARGE);
+                },
+                GitText::recovery);
     }
 }

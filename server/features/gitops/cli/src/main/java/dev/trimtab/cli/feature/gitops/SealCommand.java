@@ -2,14 +2,15 @@ package dev.trimtab.cli.feature.gitops;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.TargetOption;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.gitops.GitopsApi;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Sealed;
@@ -52,10 +53,7 @@ final class SealCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (publicKey.isEmpty()) {
             try (ApiClient api = server.connect()) {
-                publicKey = api.send(ApiRequest.get(GitCommand.KEY))
-                        .body()
-                        .path("publicKey")
-                        .asText();
+                publicKey = Call.of(GitopsApi.GET_PUBLIC_KEY).send(api).publicKey();
             }
         }
         String secret = terminal.isInteractive()

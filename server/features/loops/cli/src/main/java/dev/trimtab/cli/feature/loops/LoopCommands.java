@@ -1,23 +1,84 @@
 package dev.trimtab.cli.feature.loops;
 
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.TargetFilter;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.Paths;
+import dev.trimtab.contract.loops.LoopsApi;
+import dev.trimtab.contract.reviews.ReviewsApi;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
-/** The commands of the feature {@code loops}. */
+/** {@code loops}. */
 public final class LoopCommands implements FeatureCommands {
-    static final Names LOOPS = new Names("/api/v1/loops", "loops/name");
 
     @Override
     public List<TopCommand> commands() {
-        return List.of(Job.AUTOMATE.command(4, "loops", LoopsCommand::of).noun("loop"));
+        return List.of(Job.AUTOMATE.declare(4, "loops", LoopCommands::loops).noun("loop"));
     }
 
     @Override
     public Map<String, List<Names>> names() {
-        return Map.of("LOOP", List.of(LOOPS), "loops ID", List.of(Names.REQUESTS));
+        return Map.of(
+                "LOOP",
+                List.of(new Names(LoopsApi.LIST_LOOPS.path(), "loops/name")),
+                "loops ID",
+                List.of(Names.REQUESTS));
+    }
+
+    private static void loops(Declaration loops) {
+        loops.describe("Lists control loops; shows what one did, pauses it, and decides on its proposals.");
+        var filter = loops.options(new TargetFilter());
+        loops.printsJson(
+                api -> filter.narrow(Call.of(LoopsApi.LIST_LOOPS).json(api), "loops", "target"), LoopText::table);
+
+        Declaration show =
+                loops.verb("show", "Shows a loop: its rules, what it changed, what was refused, and what waits.");
+        var shown = loop(show);
+        show.printsJson(
+                api -> Call.of(LoopsApi.GET_LOOP, shown.get()).json(api),
+                loop -> LoopText.details(loop, show.printer()));
+
+        setMode(loops.verb("pause", "Refuses all of a loop's changes."), "paused");
+        setMode(loops.verb("propose", "Lets a loop's changes wait for a reviewer."), "propose");
+        setMode(loops.verb("resume", "Lets a loop commit its changes."), "active");
+
+        Declaration release = loops.verb("release", "Ends the back-offs that people's changes have put on a loop.");
+        var released = loop(release);
+        release.tells(
+                _ -> Call.of(LoopsApi.RELEASE_LOOP, released.get()),
+                () -> "loop " + released.get() + " has no back-offs");
+
+        Declaration commit = loops.verb("commit", "Commits a proposal in your name.");
+        var committed = proposal(commit);
+        commit.changesWithoutAsking(_ -> Call.of(ReviewsApi.COMMIT_CHANGE_SET, committed.get()));
+
+        Declaration discard = loops.verb("discard", "Discards a proposal.");
+        var discarded = proposal(discard);
+        discard.tells(
+                _ -> Call.of(ReviewsApi.DELETE_CHANGE_SET, discarded.get()),
+                () -> "proposal " + discarded.get() + " is discarded");
+    }
+
+    private static void setMode(Declaration verb, String mode) {
+        var name = loop(verb);
+        verb.changesWithoutAsking(_ -> Call.of(TargetsApi.UPDATE_DATA, "system")
+                .query("path", "/system/loops" + Paths.entry("loop", "name", name.get()))
+                .body(Json.object().put("mode", mode)));
+    }
+
+    private static Supplier<String> loop(Declaration verb) {
+        return verb.argument("LOOP", "the name of its service account");
+    }
+
+    private static Supplier<String> proposal(Declaration verb) {
+        return verb.argument("ID", "the proposal; 'loops show' lists them");
     }
 }

@@ -1,32 +1,147 @@
 package dev.trimtab.cli.feature.rollouts;
 
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.rollouts.NewRolloutDto;
+import dev.trimtab.contract.rollouts.RolloutAbortDto;
+import dev.trimtab.contract.rollouts.RolloutDto;
+import dev.trimtab.contract.rollouts.RolloutsApi;
+import dev.trimtab.contract.targets.TargetsApi;
+import dev.trimtab.contract.workflows.ReasonDto;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The commands of the feature {@code rollouts}. */
+/** {@code rollouts}. */
 public final class RolloutCommands implements FeatureCommands {
-    static final Names BUNDLE_VERSIONS =
-            new Names("/api/v1/targets/{target}/pick-list?path=/deployment[name={first}]/version", "values/value");
-    static final Names DEPLOYMENTS = new Names("/api/v1/targets/{target}/data?path=/deployment&depth=1", "name");
-    static final Names ROLLOUTS = new Names("/api/v1/rollouts", "rollouts/deployment");
 
     @Override
     public List<TopCommand> commands() {
-        return List.of(Job.AUTOMATE.command(2, "rollouts", RolloutCommand::of).noun("rollout"));
+        return List.of(
+                Job.AUTOMATE.declare(2, "rollouts", RolloutCommands::rollouts).noun("rollout"));
     }
 
     @Override
     public Map<String, List<Names>> names() {
+        var rollouts = new Names(RolloutsApi.LIST_ROLLOUTS.path(), "rollouts/deployment");
+        var deployments = new Names(TargetsApi.GET_DATA.path() + "?path=/deployment&depth=1", "name");
+        var versions =
+                new Names(TargetsApi.GET_PICK_LIST.path() + "?path=/deployment[name={name}]/version", "values/value");
         return Map.of(
                 "ROLLOUT",
-                List.of(ROLLOUTS),
+                List.of(rollouts),
                 "DEPLOYMENT",
-                List.of(DEPLOYMENTS),
+                List.of(deployments),
                 "rollouts VERSION",
-                List.of(BUNDLE_VERSIONS));
+                List.of(versions));
+    }
+
+    private static void rollouts(Declaration rollouts) {
+        rollouts.describe("Lists rollouts; starts one, and shows and steers it.");
+        var target = rollouts.optionalTarget("only those of this target");
+        rollouts.prints(_ -> Call.of(RolloutsApi.LIST_ROLLOUTS).filter("target", target.get()), RolloutText::table);
+        start(rollouts.verb(
+                "start",
+                "Rolls a version out over the clusters of a deployment, and shows the progress until it ends."));
+
+        var show = new Action(rollouts.verb("show", "Shows a rollout with its waves and clusters."));
+        show.verb.spec().aliases("status");
+        show.sends(id -> Call.of(RolloutsApi.GET_ROLLOUT, id));
+
+        var pause = new Action(rollouts.verb("pause", "Keeps a rollout from changing anything until it is resumed."));
+        var whyPaused = pause.reason();
+        pause.sends(id -> Call.of(RolloutsApi.PAUSE_ROLLOUT, id).body(new ReasonDto(whyPaused.get())));
+
+        var resume = new Action(rollouts.verb("resume", "Lets a rollout go on that is paused or has failed."));
+        resume.sends(id -> Call.of(RolloutsApi.RESUME_ROLLOUT, id));
+
+        var abort =
+                new Action(rollouts.verb("abort", "Ends a rollout, and gives its clusters their earlier versions."));
+        var whyAborted = abort.reason();
+        var keep = abort.verb.flag("--keep", "leaves every cluster at the version that it has");
+        abort.sends(
+                id -> Call.of(RolloutsApi.ABORT_ROLLOUT, id).body(new RolloutAbortDto(whyAborted.get(), !keep.get())));
+    }
+
+    private static void start(Declaration start) {
+        var target = start.target();
+        var deployment = start.argument("DEPLOYMENT", "name of the deployment");
+        var version = start.argument("VERSION", "a version of its bundle");
+        var downgrade = start.flag("--downgrade", "allows a version that is lower than the present one");
+        var detach = start.flag("--detach", "returns at once; the rollout runs in the server either way");
+        OutputOptions output = start.output();
+        start.runs(api -> {
+            var body = new NewRolloutDto(target.get(), deployment.get(), version.get(), downgrade.get());
+            var call = Call.of(RolloutsApi.START_ROLLOUT)
+                    .body(body)
+                    .header("Idempotency-Key", UUID.randomUUID().toString());
+            return print(api, call, output, !detach.get());
+        });
+    }
+
+    /** A verb that finds a rollout, sends a request for its id, and shows how it stands. */
+    private static final class Action {
+        private final Declaration verb;
+        private final Supplier<String> name;
+        private final Supplier<Optional<String>> target;
+        private final Supplier<Boolean> follow;
+
+        Action(Declaration verb) {
+            this.verb = verb;
+            name = verb.argument("ROLLOUT", "a deployment, for its newest rollout, or the id of a rollout");
+            target = verb.optionOf(
+                    "-t, --target TARGET", "needed if several targets have such a deployment", String.class);
+            follow = verb.flag(
+                    "--follow", "shows the progress until the rollout ends; the exit code is 0 only if it succeeds");
+        }
+
+        Supplier<String> reason() {
+            return verb.requiredOption("-m, --reason WHY", "shown with the rollout");
+        }
+
+        void sends(Function<String, Call<?, RolloutDto>> request) {
+            OutputOptions output = verb.output();
+            verb.runs(api ->
+                    print(api, request.apply(id(api, name.get(), target.get().orElse(null))), output, follow.get()));
+        }
+    }
+
+    private static int print(ApiClient api, Call<?, RolloutDto> call, OutputOptions output, boolean follows) {
+        if (follows) {
+            return new RolloutFollower(api, output).follow(call.json(api));
+        }
+        output.print(api, call, RolloutText::details);
+        return ExitCode.OK;
+    }
+
+    private static String id(ApiClient api, String name, @Nullable String target) {
+        List<RolloutDto> found = Call.of(RolloutsApi.LIST_ROLLOUTS)
+                .query("deployment", name)
+                .query("limit", 1000)
+                .query("target", target)
+                .send(api)
+                .rollouts();
+        List<String> targets =
+                found.stream().map(RolloutDto::target).distinct().sorted().toList();
+        if (targets.size() > 1) {
+            throw new WrongInputException("the targets " + String.join(", ", targets) + " have rollouts of '" + name
+                    + "'; name one with --target");
+        }
+        if (found.isEmpty() && !name.matches("[0-9a-z][0-9a-z.-]*")) {
+            throw new WrongInputException("there is no rollout of '" + name + "'; 'trimtab rollouts' lists them");
+        }
+        return found.isEmpty() ? name : found.getFirst().id();
     }
 }

@@ -1,16 +1,18 @@
 package dev.trimtab.cli.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.NoAnswerException;
+import dev.trimtab.contract.rollouts.RolloutDto;
+import dev.trimtab.contract.rollouts.RolloutsApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Polls a rollout and prints a line for each change. It outlasts a restart of the server. */
 record RolloutFollower(ApiClient api, OutputOptions output) {
@@ -20,21 +22,22 @@ record RolloutFollower(ApiClient api, OutputOptions output) {
 
     /** Gives the exit code. A rollout that only waits for skipped clusters has succeeded. */
     int follow(JsonNode start) {
-        JsonNode rollout = start;
+        JsonNode json = start;
+        var first = RolloutDto.of(start);
+        RolloutDto rollout = first;
         String shown = "";
         Instant answered = Instant.now();
-        output.printOneOfMany(start, () -> List.of(RolloutText.title(start)));
-        while (UNDER_WAY.contains(rollout.path("status").asText())) {
+        output.printOneOfMany(start, () -> List.of(RolloutText.title(first)));
+        while (UNDER_WAY.contains(rollout.status())) {
             String line = RolloutText.progress(rollout);
-            if (!line.equals(shown) && rollout.path("waveCount").asInt() > 0) {
-                output.printOneOfMany(rollout, () -> List.of(line));
+            if (!line.equals(shown) && rollout.waveCount() > 0) {
+                output.printOneOfMany(json, () -> List.of(line));
                 shown = line;
             }
             try {
                 Thread.sleep(POLL);
-                rollout = api.send(ApiRequest.get(
-                                RolloutCommand.URL + "/" + start.path("id").asText()))
-                        .body();
+                json = Call.of(RolloutsApi.GET_ROLLOUT, first.id()).json(api);
+                rollout = RolloutDto.of(json);
                 answered = Instant.now();
             } catch (NoAnswerException e) {
                 if (Instant.now().isAfter(answered.plus(SILENCE_MAX))) {
@@ -45,13 +48,9 @@ record RolloutFollower(ApiClient api, OutputOptions output) {
                 return ExitCode.NO_VERDICT;
             }
         }
-        JsonNode end = rollout;
+        RolloutDto end = rollout;
         output.printOneOfMany(
-                end,
-                () -> Stream.concat(Stream.of(""), RolloutText.details(end).stream())
-                        .toList());
-        return Set.of("completed", "catching-up").contains(end.path("status").asText())
-                ? ExitCode.OK
-                : ExitCode.REFUSED;
+                json, () -> new Lines().add("").addAll(RolloutText.details(end)).toList());
+        return Set.of("completed", "catching-up").contains(end.status()) ? ExitCode.OK : ExitCode.REFUSED;
     }
 }

@@ -1,15 +1,20 @@
 package dev.trimtab.cli.feature.rollouts;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
-import java.util.ArrayList;
+import dev.trimtab.contract.rollouts.RolloutClusterDto;
+import dev.trimtab.contract.rollouts.RolloutDto;
+import dev.trimtab.contract.rollouts.RolloutListDto;
+import dev.trimtab.contract.rollouts.RolloutPauseDto;
+import dev.trimtab.contract.rollouts.RolloutWaveDto;
+import dev.trimtab.contract.workflows.WorkflowWaitingDto;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Rollouts as lines of text. */
 final class RolloutText {
@@ -20,100 +25,100 @@ final class RolloutText {
 
     private RolloutText() {}
 
-    static List<String> table(JsonNode rollouts) {
-        var table = new Table(List.of("id", "target", "deployment", "version", "status", "wave", "by", "started"));
-        for (JsonNode rollout : rollouts) {
-            table.row(List.of(
-                    text(rollout, "id"),
-                    text(rollout, "target"),
-                    text(rollout, "deployment"),
-                    text(rollout, "version"),
-                    text(rollout, "status"),
-                    text(rollout, "wave") + "/" + text(rollout, "waveCount"),
-                    text(rollout, "by"),
-                    Plain.time(rollout.path("started"))));
+    static List<String> table(RolloutListDto list) {
+        var table = new Table("id", "target", "deployment", "version", "status", "wave", "by", "started");
+        for (RolloutDto one : list.rollouts()) {
+            String wave = one.wave() + "/" + one.waveCount();
+            table.row(
+                    one.id(),
+                    one.target(),
+                    one.deployment(),
+                    one.version(),
+                    one.status(),
+                    wave,
+                    one.by(),
+                    one.started());
         }
         return table.lines();
     }
 
-    static String title(JsonNode rollout) {
-        String from = rollout.has("fromVersion") ? " from " + text(rollout, "fromVersion") : "";
-        return "rollout " + text(rollout, "id") + ": " + text(rollout, "deployment") + from + " to "
-                + text(rollout, "version") + " on " + text(rollout, "target");
+    static String title(RolloutDto rollout) {
+        String from = rollout.fromVersion() == null ? "" : " from " + rollout.fromVersion();
+        return Plain.line(
+                "rollout {}: {}{} to {} on {}",
+                rollout.id(),
+                rollout.deployment(),
+                from,
+                rollout.version(),
+                rollout.target());
     }
 
     /** One line, which changes when something has happened. */
-    static String progress(JsonNode rollout) {
-        int wave = rollout.path("wave").asInt();
-        if (text(rollout, "status").equals("going-back")) {
-            return "going back: " + text(rollout, "message");
+    static String progress(RolloutDto rollout) {
+        if (rollout.status().equals("going-back")) {
+            return Plain.line("going back: {}", rollout.message());
         }
-        String where = wave == 0
-                ? "before the first wave"
-                : "wave " + wave + " of " + text(rollout, "waveCount") + ": "
-                        + counts(rollout.path("waves").path(wave - 1));
-        return where + waiting(rollout).map(waiting -> "; " + waiting).orElse("");
+        int wave = rollout.wave();
+        String waiting = Plain.part("; {}", waiting(rollout));
+        if (wave == 0) {
+            return "before the first wave" + waiting;
+        }
+        String counts = wave <= rollout.wavesOrEmpty().size()
+                ? counts(rollout.wavesOrEmpty().get(wave - 1))
+                : "";
+        return Plain.line("wave {} of {}: {}{}", wave, rollout.waveCount(), counts, waiting);
     }
 
-    private static Optional<String> waiting(JsonNode rollout) {
-        JsonNode pause = rollout.path("pause");
-        JsonNode waiting = rollout.path("waiting");
-        if (!pause.isMissingNode()) {
-            return Optional.of("paused by " + text(pause, "by") + ": " + text(pause, "reason"));
+    /** Empty if it waits for nothing. */
+    private static String waiting(RolloutDto rollout) {
+        RolloutPauseDto pause = rollout.pause();
+        WorkflowWaitingDto waiting = rollout.waiting();
+        if (pause != null) {
+            return Plain.line("paused by {}: {}", pause.by(), pause.reason());
         }
-        if (waiting.has("question")) {
-            return Optional.of("waiting for " + text(waiting, "group") + " to approve: trimtab workflows approve "
-                    + text(rollout, "id"));
+        if (waiting != null && waiting.question() != null) {
+            return Plain.line("waiting for {} to approve: trimtab workflows approve {}", waiting.group(), rollout.id());
         }
-        return waiting.has("for") ? Optional.of("waiting for " + text(waiting, "for")) : Optional.empty();
+        return waiting == null ? "" : Plain.part("waiting for {}", waiting.forValue());
     }
 
-    private static String counts(JsonNode wave) {
-        Map<String, Long> counts = wave.path("clusters")
-                .valueStream()
-                .collect(Collectors.groupingBy(
-                        cluster -> text(cluster, "standing"), TreeMap::new, Collectors.counting()));
-        return counts.entrySet().stream()
+    private static String counts(RolloutWaveDto wave) {
+        Map<String, Long> counts = wave.clusters().stream()
+                .collect(Collectors.groupingBy(RolloutClusterDto::standing, TreeMap::new, Collectors.counting()));
+        return Plain.of(counts.entrySet().stream()
                 .map(one -> one.getValue() + " " + one.getKey())
-                .collect(Collectors.joining(", "));
+                .toList());
     }
 
-    static List<String> details(JsonNode rollout) {
-        List<String> lines = new ArrayList<>(List.of(title(rollout)));
-        lines.add(text(rollout, "status") + (rollout.has("message") ? ": " + text(rollout, "message") : ""));
-        waiting(rollout).ifPresent(lines::add);
-        var waves = new Table(List.of("wave", "status", "clusters"));
-        var clusters = new Table(List.of("cluster", "wave", "standing", "wanted", "running", "health", "message"));
-        boolean listsAll = rollout.path("waves").findValues("standing").size() <= LISTED_MAX;
-        int listed = 0;
-        for (JsonNode wave : rollout.path("waves")) {
-            waves.row(List.of(text(wave, "name"), text(wave, "status"), counts(wave)));
-            for (JsonNode cluster : wave.path("clusters")) {
-                if (listsAll || !UNREMARKABLE.contains(text(cluster, "standing"))) {
-                    clusters.row(List.of(
-                            text(cluster, "name"),
-                            text(wave, "name"),
-                            text(cluster, "standing"),
-                            text(cluster, "wantedVersion"),
-                            text(cluster, "runningVersion"),
-                            text(cluster, "health"),
-                            text(cluster, "message")));
-                    listed++;
+    static List<String> details(RolloutDto rollout) {
+        Lines lines = new Lines()
+                .add(title(rollout))
+                .add("{}{}", rollout.status(), rollout.message() == null ? "" : ": " + rollout.message())
+                .addPresent("{}", waiting(rollout));
+        var waves = new Table("wave", "status", "clusters");
+        var clusters = new Table("cluster", "wave", "standing", "wanted", "running", "health", "message");
+        boolean listsAll = rollout.wavesOrEmpty().stream()
+                        .mapToInt(wave -> wave.clusters().size())
+                        .sum()
+                <= LISTED_MAX;
+        for (RolloutWaveDto wave : rollout.wavesOrEmpty()) {
+            waves.row(wave.name(), wave.status(), counts(wave));
+            for (RolloutClusterDto one : wave.clusters()) {
+                if (listsAll || !UNREMARKABLE.contains(one.standing())) {
+                    clusters.row(
+                            one.name(),
+                            wave.name(),
+                            one.standing(),
+                            one.wantedVersion(),
+                            one.runningVersion(),
+                            one.health(),
+                            one.message());
                 }
             }
         }
-        if (!rollout.path("waves").isEmpty()) {
-            lines.add("");
-            lines.addAll(waves.lines());
-        }
-        if (listed > 0) {
-            lines.add("");
-            lines.addAll(clusters.lines());
-        }
-        return lines;
-    }
-
-    private static String text(JsonNode node, String name) {
-        return Plain.of(node.path(name));
+        Stream.of(waves, clusters)
+                .filter(Table::hasRows)
+                .forEach(table -> lines.add("").addAll(table.lines()));
+        return lines.toList();
     }
 }

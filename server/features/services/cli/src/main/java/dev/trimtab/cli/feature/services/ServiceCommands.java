@@ -1,29 +1,95 @@
 package dev.trimtab.cli.feature.services;
 
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.ShowVerb;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.contract.services.ServiceDto;
+import dev.trimtab.contract.services.ServiceOfferDto;
+import dev.trimtab.contract.services.ServicesApi;
+import dev.trimtab.contract.services.ServicesDto;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.util.List;
 import java.util.Map;
 
-/** The commands of the feature {@code services}. */
+/** {@code services}. */
 public final class ServiceCommands implements FeatureCommands {
-    static final Names SERVICES = new Names("/api/v1/services", "services/name");
 
     @Override
     public List<TopCommand> commands() {
-        return List.of(Job.AUTOMATE.command(1, "services", ServicesCommand::of).noun("service"));
+        return List.of(
+                Job.AUTOMATE.declare(1, "services", ServiceCommands::services).noun("service"));
     }
 
     @Override
     public Map<String, List<Names>> names() {
         return Map.of(
                 "services NAME",
-                List.of(SERVICES),
+                List.of(serviceNames()),
                 "services --enterprise",
                 List.of(Names.TARGETS),
                 "services --shared-target",
                 List.of(Names.TARGETS));
+    }
+
+    private static Names serviceNames() {
+        return new Names(ServicesApi.LIST_SERVICES.path(), "services/name");
+    }
+
+    private static void services(Declaration services) {
+        services.describe("Lists services; adds, offers and tests one, and shows how its instances stand.");
+        services.prints(_ -> Call.of(ServicesApi.LIST_SERVICES), ServiceCommands::table);
+        ShowVerb.addTo(services, serviceNames(), "service", "NAME");
+        services.verb(new ServicesAddCommand(services.terminal()));
+        remove(
+                services.verb(
+                        "remove",
+                        "Removes a service that has no instances. Its model, and the targets and bindings of its offers, stay."));
+        redeploy(services.verb(
+                "redeploy",
+                "Writes the values of a service that an earlier release rendered otherwise. --dry-run shows them."));
+        services.verb(new ServicesOfferCommand(services.terminal()));
+        InstanceCommands.addTo(services);
+        services.verb(new ServicesTestCommand());
+    }
+
+    private static List<String> table(ServicesDto list) {
+        var table = new Table("service", "title", "model", "targets", "instances", "problem");
+        for (ServiceDto one : list.services()) {
+            long instances =
+                    one.offers().stream().mapToLong(ServiceOfferDto::instances).sum();
+            table.row(
+                    one.name(),
+                    one.title(),
+                    one.model() + " " + one.version(),
+                    ServiceList.targets(one),
+                    instances,
+                    one.problem());
+        }
+        return table.lines();
+    }
+
+    private static void remove(Declaration remove) {
+        var name = remove.argument("NAME", "the service");
+        remove.changes(api -> {
+            ServiceList.read(api).require(name.get());
+            return Call.at(TargetsApi.DELETE_DATA, "system", new ConfigPath(SystemChange.entry("service", name.get())));
+        });
+    }
+
+    /** It writes the definition as it is. */
+    private static void redeploy(Declaration redeploy) {
+        var name = redeploy.argument("NAME", "the service");
+        redeploy.changes(api -> {
+            ServiceList.read(api).require(name.get());
+            var change = new SystemChange();
+            change.add("update", SystemChange.entry("service", name.get())).put("name", name.get());
+            return change.call();
+        });
     }
 }

@@ -1,47 +1,40 @@
 package dev.trimtab.cli.feature.services;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.services.ServiceDto;
+import dev.trimtab.contract.services.ServiceOfferDto;
+import dev.trimtab.contract.services.ServicesApi;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The services that the caller sees, as the API lists them. */
-record ServiceList(JsonNode document) {
+/** The services that the caller sees. */
+record ServiceList(List<ServiceDto> all) {
+
     static ServiceList read(ApiClient api) {
-        return new ServiceList(api.send(ApiRequest.get("/api/v1/services")).body());
+        return new ServiceList(Call.of(ServicesApi.LIST_SERVICES).send(api).services());
     }
 
-    Stream<JsonNode> all() {
-        return document.path("services").valueStream();
+    Optional<ServiceDto> find(String name) {
+        return all.stream().filter(service -> service.name().equals(name)).findAny();
     }
 
-    Optional<JsonNode> find(String name) {
-        return all().filter(service -> service.path("name").asText().equals(name))
-                .findAny();
-    }
-
-    JsonNode require(String name) {
+    ServiceDto require(String name) {
         return find(name)
                 .orElseThrow(
                         () -> new WrongInputException("there is no service '" + name + "', or you may not see it"));
     }
 
     /** The targets that hold a service's instances. */
-    static List<String> targets(JsonNode service) {
-        return service.path("offers").findValuesAsText("target");
+    static List<String> targets(ServiceDto service) {
+        return service.offers().stream().map(ServiceOfferDto::target).toList();
     }
 
-    static ApiRequest instances(JsonNode service) {
-        return ApiRequest.get(
-                "/api/v1/services/" + ApiRequest.encode(service.path("name").asText()) + "/instances");
-    }
-
-    List<JsonNode> requireOn(String target) {
-        List<JsonNode> offered =
-                all().filter(service -> targets(service).contains(target)).toList();
+    List<ServiceDto> requireOn(String target) {
+        List<ServiceDto> offered = all.stream()
+                .filter(service -> targets(service).contains(target))
+                .toList();
         if (offered.isEmpty()) {
             throw new WrongInputException("no service is offered on target '" + target + "', or you may not see it");
         }

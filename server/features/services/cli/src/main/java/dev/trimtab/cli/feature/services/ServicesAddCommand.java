@@ -8,6 +8,7 @@ import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.model.YangFiles;
+import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
@@ -15,6 +16,10 @@ import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Problem;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiMigrationNoteDto;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.services.ServiceDto;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -104,9 +109,10 @@ final class ServicesAddCommand implements Callable<Integer> {
                 add(change, service, present.find(service.name()));
                 migrates |= !migrated(service, present.find(service.name())).isEmpty();
             }
-            ApiRequest request = change.request().longerBy(RENDER_MAX);
+            ApiRequest request = change.call().request().longerBy(RENDER_MAX);
             if (!options.dryRun() && !allowsLoss && migrates) {
-                refuseLoss(api.send(request.query("dry-run", "true")).body());
+                refuseLoss(ApiChangeDto.of(
+                        api.send(request.query("dry-run", "true")).body()));
             }
             if (!options.dryRun() || !output.forPeople()) {
                 return output.make(api, request, options);
@@ -143,7 +149,7 @@ final class ServicesAddCommand implements Callable<Integer> {
         }
     }
 
-    private void add(SystemChange change, ServiceFolder service, Optional<JsonNode> present) throws IOException {
+    private void add(SystemChange change, ServiceFolder service, Optional<ServiceDto> present) throws IOException {
         if (!service.yang().isEmpty()) {
             change.add("replace", SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]")
                     .put("title", service.model())
@@ -166,19 +172,19 @@ final class ServicesAddCommand implements Callable<Integer> {
     }
 
     /** The targets whose instances get another version of the model. */
-    private static List<String> migrated(ServiceFolder service, Optional<JsonNode> present) {
-        return present.filter(old -> old.path("model").asText().equals(service.model())
-                        && !old.path("version").asText().equals(service.version()))
+    private static List<String> migrated(ServiceFolder service, Optional<ServiceDto> present) {
+        return present.filter(old ->
+                        old.model().equals(service.model()) && !old.version().equals(service.version()))
                 .map(ServiceList::targets)
                 .orElse(List.of());
     }
 
-    private static void refuseLoss(JsonNode preview) {
-        for (JsonNode target : preview.path("targets")) {
-            for (JsonNode note : target.path("migrated").path("notes")) {
-                if (!note.has("to")) {
+    private static void refuseLoss(ApiChangeDto preview) {
+        for (ApiTargetChangeDto target : preview.targets()) {
+            for (ApiMigrationNoteDto note : ChangeText.notes(target)) {
+                if (note.to() == null) {
                     throw new WrongInputException("the new model loses values of instances, such as "
-                            + Plain.of(note.path("from")) + " of target " + Plain.of(target.path("target"))
+                            + Plain.line("{} of target {}", note.from(), target.target())
                             + "; --dry-run lists them, and --allow-loss accepts that");
                 }
             }

@@ -1,6 +1,5 @@
 package dev.trimtab.cli.feature.services;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.ChangeOptions;
@@ -9,6 +8,7 @@ import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.services.ServiceDto;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,20 +73,21 @@ final class ServicesOfferCommand implements Callable<Integer> {
             throw new WrongInputException("--enterprise sets the label 'enterprise'");
         }
         try (ApiClient api = server.connect()) {
-            return output.make(api, change(ServiceList.read(api).require(name)).request(), options);
+            return output.make(
+                    api, change(ServiceList.read(api).require(name)).call().request(), options);
         }
     }
 
     /** A new offer must not take over a target or a binding that happens to have its name. */
-    private SystemChange change(JsonNode service) {
-        String model = service.path("model").asText();
+    private SystemChange change(ServiceDto service) {
+        String model = service.model();
         String target = enterprise + "-" + model;
         boolean isNew = !ServiceList.targets(service).contains(target);
         String operation = isNew ? "create" : "update";
         var change = new SystemChange();
         ArrayNode all = change.add(operation, SystemChange.entry("target", target))
                 .put("model", model)
-                .put("version", service.path("version").asText())
+                .put("version", service.version())
                 .putArray("label");
         all.addObject().put("name", "enterprise").put("value", enterprise);
         labels.forEach((key, value) -> all.addObject().put("name", key).put("value", value));

@@ -1,13 +1,19 @@
 package dev.trimtab.cli.feature.services;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.client.ApiRequest;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.Paths;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.OperationDto;
+import dev.trimtab.contract.transactions.TransactionRequestDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
+import java.util.ArrayList;
+import java.util.List;
 
 /** One transaction on the lists of the target {@code system}. */
 final class SystemChange {
-    private final ObjectNode body = Json.object();
+    private final List<OperationDto> operations = new ArrayList<>();
 
     /** The path of a {@code service}, {@code target}, {@code binding} or {@code model}. */
     static String entry(String list, String name) {
@@ -16,15 +22,12 @@ final class SystemChange {
 
     /** Adds an operation, and returns its value to fill in. */
     ObjectNode add(String operation, String path) {
-        return body.withArrayProperty("operations")
-                .addObject()
-                .put("operation", operation)
-                .put("target", "system")
-                .put("path", path)
-                .putObject("value");
+        ObjectNode value = Json.object();
+        operations.add(new OperationDto(operation, "system", path, value));
+        return value;
     }
 
-    ApiRequest request() {
-        return new ApiRequest("POST", "/api/v1/transactions").body(body);
+    Call<TransactionRequestDto, ApiChangeDto> call() {
+        return Call.of(TransactionsApi.COMMIT_TRANSACTION).body(new TransactionRequestDto(operations));
     }
 }

@@ -1,67 +1,52 @@
 package dev.trimtab.cli.feature.sims;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
-import java.util.ArrayList;
+import dev.trimtab.contract.sims.SimCountsDto;
+import dev.trimtab.contract.sims.SimImportDto;
+import dev.trimtab.contract.sims.SimRowDto;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The summary of an import, for people. */
 final class ImportText {
-
     private static final int ROWS_MAX = 20;
-
-    private static final List<Map.Entry<String, String>> OUTCOMES = List.of(
-            Map.entry("new", "new"),
-            Map.entry("changed", "changed"),
-            Map.entry("unchanged", "unchanged"),
-            Map.entry("hidden", "with keys that you may not compare"),
-            Map.entry("retired", "retired and left as they are"));
 
     private ImportText() {}
 
-    static List<String> lines(JsonNode summary, boolean withRows) {
-        JsonNode cards = summary.path("cards");
-        long all = cards.valueStream().mapToLong(JsonNode::asLong).sum();
-        List<String> lines = new ArrayList<>(withRows ? rows(summary.path("rows"), all) : List.of());
-        String outcomes = OUTCOMES.stream()
-                .filter(outcome -> cards.path(outcome.getKey()).asLong() > 0)
-                .map(outcome -> cards.path(outcome.getKey()).asLong() + " " + outcome.getValue())
-                .collect(Collectors.joining(", "));
-        lines.add("cards: " + outcomes + "; " + summary.path("with-keys").asLong() + " of " + all + " come with keys");
-        if (summary.path("new-devices").asLong() + summary.path("new-members").asLong() > 0) {
-            lines.add("devices: " + summary.path("new-devices").asLong() + " new, "
-                    + summary.path("new-members").asLong() + " put into the group");
+    static List<String> lines(JsonNode answer, boolean withRows) {
+        var summary = SimImportDto.of(answer);
+        SimCountsDto cards = summary.cards();
+        // A newer server may count further outcomes.
+        int all = answer.path("cards").valueStream().mapToInt(JsonNode::asInt).sum();
+        List<String> outcomes = Stream.of(
+                        Map.entry(cards.newValue(), "new"),
+                        Map.entry(cards.changed(), "changed"),
+                        Map.entry(cards.unchanged(), "unchanged"),
+                        Map.entry(cards.hidden(), "with keys that you may not compare"),
+                        Map.entry(cards.retired(), "retired and left as they are"))
+                .filter(outcome -> outcome.getKey() > 0)
+                .map(outcome -> outcome.getKey() + " " + outcome.getValue())
+                .toList();
+        Lines lines = withRows ? rows(summary.rows(), all) : new Lines();
+        lines.add("cards: {}; {} of {} come with keys", outcomes, summary.withKeys(), all);
+        if (summary.newDevices() + summary.newMembers() > 0) {
+            lines.add("devices: {} new, {} put into the group", summary.newDevices(), summary.newMembers());
         }
-        if (!summary.path("dropped").isEmpty()) {
-            lines.add("not stored: " + joined(summary.path("dropped")));
-        }
-        summary.path("notes").forEach(note -> lines.add("note: " + Plain.of(note)));
-        return lines;
+        return lines.addPresent("not stored: {}", summary.dropped())
+                .addEach("note: {}", summary.notes())
+                .toList();
     }
 
-    private static List<String> rows(JsonNode rows, long all) {
-        var table = new Table(List.of("line", "card", "imsi", "iccid", "secrets", "outcome"));
-        rows.valueStream()
-                .limit(ROWS_MAX)
-                .forEach(row -> table.row(List.of(
-                        Plain.of(row.path("line")),
-                        Plain.of(row.path("sim-id")),
-                        Plain.of(row.path("imsi")),
-                        Plain.of(row.path("iccid")),
-                        joined(row.path("secrets")),
-                        Plain.of(row.path("outcome"))
-                                + (row.path("changes").isEmpty() ? "" : ": " + joined(row.path("changes"))))));
-        List<String> lines = new ArrayList<>(table.lines());
-        if (all > ROWS_MAX) {
-            lines.add("and " + (all - ROWS_MAX) + " more");
+    private static Lines rows(List<SimRowDto> rows, int all) {
+        var table = new Table("line", "card", "imsi", "iccid", "secrets", "outcome");
+        for (SimRowDto row : rows.stream().limit(ROWS_MAX).toList()) {
+            String outcome = row.outcome() + Plain.part(": {}", row.changes());
+            table.row(row.line(), row.simId(), row.imsi(), row.iccid(), row.secrets(), outcome);
         }
-        return lines;
-    }
-
-    private static String joined(JsonNode texts) {
-        return texts.valueStream().map(Plain::of).collect(Collectors.joining(", "));
+        return table.and().addIf(all > ROWS_MAX, "and {} more", all - ROWS_MAX);
     }
 }

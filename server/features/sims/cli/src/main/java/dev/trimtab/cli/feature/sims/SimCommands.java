@@ -1,28 +1,78 @@
 package dev.trimtab.cli.feature.sims;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.cli.text.Outline;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.util.List;
 import java.util.Map;
 
-/** The commands of the feature {@code sims}. */
+/** {@code sims}. The cards are data of a target. */
 public final class SimCommands implements FeatureCommands {
-    static final Names DEVICE_GROUPS =
-            new Names("/api/v1/targets/{target}/data?path=/site&fields=device-group", "device-group/device-group-id");
-    static final Names SIM_CARDS =
-            new Names("/api/v1/targets/{target}/data?path=/site&fields=sim-card", "sim-card/sim-id");
-    static final Names SITES = new Names("/api/v1/targets/{target}/data?path=/site&depth=1", "site-id");
 
     @Override
     public List<TopCommand> commands() {
-        return List.of(Job.CHANGE.command(8, "sims", SimsCommand::of).noun("sim"));
+        return List.of(Job.CHANGE.declare(8, "sims", SimCommands::sims).noun("sim"));
     }
 
     @Override
     public Map<String, List<Names>> names() {
+        String sites = TargetsApi.GET_DATA.path() + "?path=/site";
         return Map.of(
-                "sims CARD", List.of(SIM_CARDS), "sims GROUP", List.of(DEVICE_GROUPS), "sims SITE", List.of(SITES));
+                "sims CARD", List.of(new Names(sites + "&fields=sim-card", "sim-card/sim-id")),
+                "sims GROUP", List.of(new Names(sites + "&fields=device-group", "device-group/device-group-id")),
+                "sims SITE", List.of(new Names(sites + "&depth=1", "site-id")));
+    }
+
+    private static void sims(Declaration sims) {
+        sims.describe("Lists a site's SIM cards, imports a vendor's file, and erases the keys of retired cards.");
+        var site = sims.options(new SiteOptions());
+        var card = sims.optionalArgument("CARD", "the identifier or the IMSI of one card", "");
+        sims.printsJson(
+                api -> read(api, site, card.get()),
+                found -> card.get().isEmpty() ? table(found) : Outline.lines(found));
+        sims.verb(new SimsImportCommand(sims.terminal()));
+        sims.verb(new SimsEraseCommand(sims.terminal()));
+    }
+
+    /** @param card empty for all */
+    private static JsonNode read(ApiClient api, SiteOptions site, String card) {
+        JsonNode cards = Call.at(TargetsApi.GET_DATA, site.target(), site.path("sim-card"))
+                .query("content", "all")
+                .query("sort", "sim-id")
+                .json(api);
+        if (card.isEmpty()) {
+            return cards;
+        }
+        return cards.valueStream()
+                .filter(each -> each.path("sim-id").asText().equals(card)
+                        || each.path("imsi").asText().equals(card))
+                .findFirst()
+                .orElseThrow(() -> new WrongInputException("site " + site.name() + " has no card " + card));
+    }
+
+    private static List<String> table(JsonNode cards) {
+        var table = new Table("card", "imsi", "iccid", "status", "keys", "name");
+        for (JsonNode card : cards) {
+            String status =
+                    card.path("status").asText("active") + (card.path("enable").asBoolean(true) ? "" : ", disabled");
+            String keys = card.path("keys").has("k") ? "yes" : "no";
+            table.row(
+                    card.path("sim-id"),
+                    card.path("imsi"),
+                    card.path("iccid"),
+                    status,
+                    keys,
+                    card.path("display-name"));
+        }
+        return cards.isEmpty() ? List.of("the site has no SIM cards") : table.lines();
     }
 }

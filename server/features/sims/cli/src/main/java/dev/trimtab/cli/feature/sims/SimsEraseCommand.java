@@ -1,19 +1,19 @@
 package dev.trimtab.cli.feature.sims;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
-import dev.trimtab.cli.text.Plain;
+import dev.trimtab.cli.text.Lines;
 import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.Json;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.targets.TargetsApi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,14 +85,13 @@ final class SimsEraseCommand implements Callable<Integer> {
     }
 
     private JsonNode erase(ApiClient api, boolean isConfirmed) {
-        ObjectNode input = JsonNodeFactory.instance.objectNode().put("confirm", isConfirmed);
+        ObjectNode input = Json.object().put("confirm", isConfirmed);
         cards.stream().distinct().forEach(input.putArray("card")::add);
-        var request = new ApiRequest("POST", ResourceUrls.target(site.target()) + "/actions")
-                .query("path", site.path("erase-sim-keys").text())
+        var call = Call.at(TargetsApi.CALL_ACTION, site.target(), site.path("erase-sim-keys"))
                 .body(input);
         for (int tries = 1; ; tries++) {
             try {
-                return api.send(approval.addTo(request)).body();
+                return approval.addTo(call).json(api);
             } catch (RefusedException e) {
                 if (e.problem().status() != 504 || tries == TRIES) {
                     throw e;
@@ -103,13 +102,17 @@ final class SimsEraseCommand implements Callable<Integer> {
     }
 
     private static List<String> lines(JsonNode answer) {
-        List<String> lines = new ArrayList<>();
-        lines.add((answer.path("erased").asBoolean() ? "erased" : "would erase") + " the keys of "
-                + count(answer, "card") + ", from " + count(answer, "transaction") + " of the history");
-        answer.path("also").forEach(place -> lines.add("  and from " + Plain.of(place)));
-        lines.add("what remains:");
-        answer.path("remains").forEach(place -> lines.add("  " + Plain.of(place)));
-        return lines;
+        String verb = answer.path("erased").asBoolean() ? "erased" : "would erase";
+        return new Lines()
+                .add(
+                        "{} the keys of {}, from {} of the history",
+                        verb,
+                        count(answer, "card"),
+                        count(answer, "transaction"))
+                .addEach("  and from {}", answer.path("also"))
+                .add("what remains:")
+                .addEach("  {}", answer.path("remains"))
+                .toList();
     }
 
     private static String count(JsonNode answer, String thing) {

@@ -1,6 +1,6 @@
 package dev.trimtab.cli.feature.sims;
 
-import dev.trimtab.cli.client.ResourceUrls;
+import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.ServerOptions;
@@ -8,6 +8,7 @@ import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.sims.SimsApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,12 +77,13 @@ final class SimsImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ApiRequest request = new ApiRequest("POST", ResourceUrls.target(site.target()) + "/sims/import")
+        ApiRequest request = Call.of(SimsApi.IMPORT_SIM_CARDS, site.target())
                 .query("site", site.name())
-                .query("devices", Boolean.toString(devices))
-                .longerBy(Duration.ofMinutes(5));
-        request = group == null ? request : request.query("group", group);
-        request = status == null ? request : request.query("status", status);
+                .query("devices", devices)
+                .query("group", group)
+                .query("status", status)
+                .longerBy(Duration.ofMinutes(5))
+                .request();
         request = op == null ? request : request.header("Trimtab-Sim-Op", op(op));
         request = request.file(terminal.bytes(file, BYTES_MAX));
         try (ApiClient api = server.connect()) {

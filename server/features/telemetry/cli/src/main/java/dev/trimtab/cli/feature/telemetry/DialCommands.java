@@ -1,15 +1,56 @@
 package dev.trimtab.cli.feature.telemetry;
 
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.telemetry.DialDto;
+import dev.trimtab.contract.telemetry.DialSettingDto;
+import dev.trimtab.contract.telemetry.DialsDto;
+import dev.trimtab.contract.telemetry.TelemetryApi;
 import java.util.List;
 
-/** The commands of the feature {@code telemetry}. */
+/** {@code dials}. */
 public final class DialCommands implements FeatureCommands {
 
     @Override
     public List<TopCommand> commands() {
-        return List.of(Job.SEE.command(4, "dials", DialsCommand::new).noun("dial"));
+        return List.of(Job.SEE.declare(4, "dials", DialCommands::dials).noun("dial"));
+    }
+
+    private static void dials(Declaration dials) {
+        dials.describe("Shows a target's measurements with their age, beside their settings.");
+        // Not required of the parser, which would ask for it before a verb.
+        var target = dials.optionalTarget("whose dials; required");
+        var path = dials.optionalArgument("PATH", "only those at and below this node", ConfigPath.ROOT);
+        dials.prints(
+                _ -> {
+                    if (target.get().isEmpty()) {
+                        throw new WrongInputException("name a target: dials -t TARGET");
+                    }
+                    return Call.at(TelemetryApi.LIST_DIALS, target.get(), path.get());
+                },
+                DialCommands::table);
+    }
+
+    private static List<String> table(DialsDto list) {
+        var table = new Table("path", "value", "setting", "units", "age", "status");
+        for (DialDto dial : list.dials()) {
+            DialSettingDto setting = dial.setting();
+            Number age = dial.age();
+            String status = dial.value() == null && dial.status().equals("ok") ? "no data" : dial.status();
+            table.row(
+                    dial.path(),
+                    dial.value(),
+                    setting == null ? "" : setting.value(),
+                    dial.units(),
+                    age == null ? "" : age.longValue() + " s",
+                    status);
+        }
+        return table.and().addIf(list.more(), "there are more; name a PATH").toList();
     }
 }

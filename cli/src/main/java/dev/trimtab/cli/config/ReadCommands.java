@@ -1,0 +1,83 @@
+package dev.trimtab.cli.config;
+
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.client.Schemas;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Outline;
+import dev.trimtab.cli.text.SchemaText;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.contract.targets.PickListDto;
+import dev.trimtab.contract.targets.TargetsApi;
+import java.util.List;
+
+/** {@code get}, {@code explain} and {@code pick}. */
+public final class ReadCommands {
+    /** Parts of a tree, as they are typed. */
+    enum Content {
+        config,
+        state,
+        all
+    }
+
+    private ReadCommands() {}
+
+    public static void get(Declaration get) {
+        get.describe(
+                "Reads what stands at a path of a target.",
+                "Example: trimtab get --target acme '/traffic-class[traffic-class-id=gold]' -o json");
+        var target = get.target();
+        var path = get.optionalArgument("PATH", "all when left out", ConfigPath.ROOT);
+        var content = get.option(
+                "--content PART",
+                "config is what clients write, state what the target reports, all is both",
+                Content.all);
+        var depth = get.option("--depth N", "shows N levels; all when left out", 0);
+        var noDefaults = get.flag("--no-defaults", "leaves out values that nobody has set");
+        var revision = get.optionOf("--revision N", "the configuration as it was at this revision", Long.class);
+        get.prints(
+                _ -> {
+                    var call = Call.at(TargetsApi.GET_DATA, target.get(), path.get())
+                            .query("content", content.get())
+                            .query("depth", depth.get() > 0 ? depth.get() : null)
+                            .query("defaults", noDefaults.get() ? false : null);
+                    return revision.get()
+                            .map(past -> call.query("revision", past).aboutThePast())
+                            .orElse(call);
+                },
+                Outline::lines);
+    }
+
+    public static void explain(Declaration explain) {
+        explain.describe(
+                "Says what a node is for, what it takes, and which rules hold for it.",
+                "Example: trimtab explain --target acme /site/slice",
+                "'trimtab pick' lists the values that a leaf may get now.");
+        var target = explain.target();
+        var path = explain.optionalArgument(
+                "PATH", "such as /site/slice, with keys or without; the top when left out", ConfigPath.ROOT);
+        explain.printsJson(api -> Schemas.of(api, target.get()).at(path.get()), SchemaText::lines);
+    }
+
+    public static void pick(Declaration pick) {
+        pick.describe("Lists the values that a leaf may get.");
+        var target = pick.argument("TARGET", "whose leaf it is");
+        var path = pick.argument("PATH", "the leaf, such as /site[site-id=a]/device[device-id=b]/sim-card");
+        var prefix = pick.option("--prefix TEXT", "only values that begin with it");
+        var limit = pick.option("--limit COUNT", "how many at most; default 100", 100);
+        pick.prints(
+                _ -> Call.of(TargetsApi.GET_PICK_LIST, target.get())
+                        .query("path", path.get())
+                        .query("limit", limit.get())
+                        .filter("prefix", prefix.get()),
+                ReadCommands::choices);
+    }
+
+    private static List<String> choices(PickListDto list) {
+        var table = new Table("value", "meaning");
+        list.values().forEach(value -> table.row(value.value(), value.text()));
+        return table.and()
+                .addIf(list.more(), "(there are more: --prefix, --limit)")
+                .toList();
+    }
+}

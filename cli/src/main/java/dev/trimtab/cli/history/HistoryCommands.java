@@ -1,0 +1,89 @@
+package dev.trimtab.cli.history;
+
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Lines;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.contract.transactions.BlameDto;
+import dev.trimtab.contract.transactions.BlamedLeafDto;
+import dev.trimtab.contract.transactions.BlamedTransactionDto;
+import dev.trimtab.contract.transactions.ModelRevisionDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** {@code blame}, {@code compare} and {@code rollback}. */
+public final class HistoryCommands {
+    private HistoryCommands() {}
+
+    public static void blame(Declaration blame) {
+        blame.describe("Shows for every leaf of a target who set it last, when, and why.");
+        var target = blame.target();
+        var path = blame.optionalArgument("PATH", "all when left out", ConfigPath.ROOT);
+        blame.prints(_ -> Call.at(TransactionsApi.GET_BLAME, target.get(), path.get()), HistoryCommands::table);
+    }
+
+    private static List<String> table(BlameDto blame) {
+        Map<Long, BlamedTransactionDto> transactions = new HashMap<>();
+        blame.transactions().forEach(each -> transactions.put(each.transaction(), each));
+        var table = new Table("leaf", "value", "index", "time", "who", "comment");
+        for (BlamedLeafDto leaf : blame.leaves()) {
+            BlamedTransactionDto by = transactions.get(leaf.transactionOr(0L));
+            String service = leaf.serviceOr(false) ? ", through a service" : "";
+            if (by == null) {
+                table.row(
+                        leaf.path(),
+                        leaf.value(),
+                        leaf.transaction(),
+                        "before " + Plain.of(blame.before()),
+                        service,
+                        "");
+            } else {
+                table.row(
+                        leaf.path(),
+                        leaf.value(),
+                        leaf.transaction(),
+                        by.time(),
+                        by.principal() + service,
+                        by.comment());
+            }
+        }
+        return table.lines();
+    }
+
+    public static void compare(Declaration compare) {
+        compare.describe(
+                "Shows what changed between two revisions of a target.",
+                "'trimtab transactions --target T' shows when a target changed, and why.");
+        var target = compare.target();
+        var from = compare.argument("FROM", "a revision of the target", Long.class);
+        var to = compare.optionalArgumentOf("TO", "another one; the present one when left out", Long.class);
+        compare.prints(
+                _ -> Call.of(TransactionsApi.GET_DIFFERENCE, target.get())
+                        .query("from", from.get())
+                        .query("to", to.get().orElse(null))
+                        .aboutThePast(),
+                difference -> new Lines()
+                        .add(
+                                "{}: revision {} to {}",
+                                difference.target(),
+                                side(difference.from()),
+                                side(difference.to()))
+                        .addAll(compare.printer().edits(difference.edits()))
+                        .toList());
+    }
+
+    private static String side(ModelRevisionDto side) {
+        return Plain.line("{} ({} {})", side.revision(), side.model(), side.version());
+    }
+
+    public static void rollback(Declaration rollback) {
+        rollback.describe(
+                "Undoes a transaction with another one. What came later and changed the same must be undone first.");
+        var index = rollback.argument("N", "the transaction to undo", Long.class);
+        rollback.changes(_ -> Call.of(TransactionsApi.ROLL_BACK_TRANSACTION, index.get()));
+    }
+}

@@ -1,0 +1,79 @@
+package dev.trimtab.cli.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.TargetFilter;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.ShowVerb;
+import dev.trimtab.cli.text.Lines;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.ApiPendingCommitDto;
+import dev.trimtab.contract.transactions.PendingCommitsDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** {@code pending}: the commits that wait for confirmation. */
+public final class PendingCommands {
+    private PendingCommands() {}
+
+    public static void pending(Declaration pending) {
+        pending.describe("Lists the commits that wait for confirmation; confirms, cancels or extends one.");
+        var filter = pending.options(new TargetFilter());
+        pending.printsJson(
+                api -> filter.narrow(
+                        Call.of(TransactionsApi.LIST_PENDING_COMMITS).json(api), "commits", "targets"),
+                list -> table(PendingCommitsDto.of(list).commits()));
+        ShowVerb.addTo(pending, Names.PENDING_COMMITS, "pending commit", "ID");
+
+        new Decision(pending.verb("confirm", "Keeps the change, and unlocks its targets."))
+                .sends(id -> Call.of(TransactionsApi.CONFIRM_COMMIT, id), _ -> "is confirmed");
+        new Decision(pending.verb("cancel", "Undoes the change now, and unlocks its targets."))
+                .sends(id -> Call.of(TransactionsApi.CANCEL_COMMIT, id), undo -> cancelled(ApiChangeDto.of(undo)));
+
+        var extend = new Decision(pending.verb("extend", "Sets the deadline anew."));
+        var seconds = extend.verb().requiredSeconds("--confirm-within TIME", "from now, such as 90s, 10m or 2h");
+        extend.sends(
+                id -> Call.of(TransactionsApi.EXTEND_COMMIT, id).query("confirm-within", seconds.get()),
+                commit ->
+                        "waits until " + Plain.of(ApiPendingCommitDto.of(commit).deadline()));
+    }
+
+    /** A verb for one commit. */
+    private record Decision(Declaration verb, Supplier<String> id, Supplier<String> target) {
+        Decision(Declaration verb) {
+            this(
+                    verb,
+                    verb.argument("ID", "of the commit"),
+                    verb.optionalTarget("one of its targets, if several commits have this id"));
+        }
+
+        void sends(Function<String, Call<?, ?>> request, Function<JsonNode, String> outcome) {
+            verb.printsJson(
+                    api -> request.apply(id.get())
+                            .filter("target", target.get())
+                            .json(api),
+                    answer -> Lines.of("commit {} {}", id.get(), outcome.apply(answer)));
+        }
+    }
+
+    private static String cancelled(ApiChangeDto undo) {
+        return undo.transaction() == null
+                ? "is cancelled; it had changed nothing"
+                : "is undone by transaction " + undo.transaction();
+    }
+
+    private static List<String> table(List<ApiPendingCommitDto> commits) {
+        var table = new Table("id", "transaction", "by", "undone at", "locks", "problem");
+        for (ApiPendingCommitDto commit : commits) {
+            Object locks = commit.locksOr(true) ? commit.targets() : "nothing";
+            table.row(
+                    commit.id(), commit.transaction(), commit.principal(), commit.deadline(), locks, commit.problem());
+        }
+        return commits.isEmpty() ? List.of("no commit waits for confirmation") : table.lines();
+    }
+}

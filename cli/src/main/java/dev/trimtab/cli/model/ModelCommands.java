@@ -1,0 +1,73 @@
+package dev.trimtab.cli.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.local.LocalCommands;
+import dev.trimtab.cli.text.Outline;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.models.ModelDto;
+import dev.trimtab.contract.models.ModelListDto;
+import dev.trimtab.contract.models.ModelsApi;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/** {@code models}. */
+public final class ModelCommands {
+    private ModelCommands() {}
+
+    public static void models(Declaration models) {
+        models.describe("Lists the models that the server has loaded; adds, shows, removes and compares models.");
+        models.lists(
+                "Lists the models that the server has loaded.",
+                list -> list.prints(_ -> Call.of(ModelsApi.LIST_MODELS), ModelCommands::table));
+        show(models.verb("show", "Shows one model: its modules, and how its code is."));
+        models.verb(new ModelsAddCommand(models.terminal()));
+        remove(models.verb("remove", "Removes a model that was added and that no target has."));
+        models.verb(LocalCommands.compareModels());
+    }
+
+    private static List<String> table(ModelListDto list) {
+        var table = new Table("name", "version", "origin", "plugin", "title");
+        for (ModelDto model : list.models()) {
+            JsonNode state = model.stateOr(Json.object());
+            table.row(model.name(), model.version(), state.path("origin"), state.path("plugin"), model.title());
+        }
+        return table.and()
+                .addEach("{} is still being loaded", list.loadingOrEmpty())
+                .toList();
+    }
+
+    private static void show(Declaration show) {
+        var name = show.argument("MODEL", "the model's name");
+        var version = show.optionalArgument("VERSION", "such as 2.1.0; default the newest", "");
+        show.printsJson(
+                api -> Call.of(
+                                ModelsApi.GET_MODEL,
+                                name.get(),
+                                version.get().isEmpty() ? newest(api, name.get()) : version.get())
+                        .json(api),
+                Outline::lines);
+    }
+
+    private static String newest(ApiClient api, String name) {
+        return Names.MODEL_VERSIONS.read(api, "", name).stream()
+                .max(Comparator.comparing(ModelCommands::numbers, Arrays::compare))
+                .orElseThrow(() -> new WrongInputException("there is no model '" + name + "'"));
+    }
+
+    private static int[] numbers(String version) {
+        return Arrays.stream(version.split("\\.")).mapToInt(Integer::parseInt).toArray();
+    }
+
+    private static void remove(Declaration remove) {
+        var name = remove.argument("MODEL", "the model's name");
+        var version = remove.argument("VERSION", "its version, such as 2.1.0");
+        remove.changesWithoutAsking(_ -> Call.of(ModelsApi.REMOVE_MODEL, name.get(), version.get()));
+    }
+}

@@ -1,0 +1,96 @@
+package dev.trimtab.cli.request;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.TargetFilter;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.client.Json;
+import dev.trimtab.contract.Endpoint;
+import dev.trimtab.contract.reviews.ApprovalCommentDto;
+import dev.trimtab.contract.reviews.ApprovalDto;
+import dev.trimtab.contract.reviews.ReviewsApi;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** {@code requests} and {@code approvals}, which have the same verbs. */
+public final class RequestCommands {
+    private static final Set<String> OPEN = Set.of("waiting", "approved");
+
+    private RequestCommands() {}
+
+    public static void requests(Declaration requests) {
+        requests.describe(
+                "Lists changes that wait for reviewers; approves, rejects and commits them.",
+                "A loop's proposal needs no approval: its reviewer commits or rejects it.");
+        list(requests, ReviewsApi.LIST_CHANGE_REQUESTS, "changeRequests");
+        show(requests, ReviewsApi.GET_CHANGE_REQUEST);
+        decide(requests, ReviewsApi.APPROVE_CHANGE_REQUEST, ReviewsApi.REJECT_CHANGE_REQUEST);
+        finish(requests, ReviewsApi.COMMIT_CHANGE_REQUEST, ReviewsApi.WITHDRAW_CHANGE_REQUEST);
+    }
+
+    public static void approvals(Declaration approvals) {
+        approvals.describe(
+                "Lists changes that need a second person; approves, rejects and commits them.",
+                "To ask for an approval, give --request-approval to the command that makes the change.");
+        list(approvals, ReviewsApi.LIST_APPROVALS, "approvals");
+        show(approvals, ReviewsApi.GET_APPROVAL);
+        decide(approvals, ReviewsApi.APPROVE_REQUEST, ReviewsApi.REJECT_REQUEST);
+        finish(approvals, ReviewsApi.COMMIT_APPROVED, ReviewsApi.WITHDRAW_APPROVAL);
+    }
+
+    /** @param member where the answer has the requests */
+    private static void list(Declaration noun, Endpoint<?, ?> endpoint, String member) {
+        var filter = noun.options(new TargetFilter());
+        var all = noun.flag("--all", "also those that have ended");
+        noun.printsJson(
+                api -> {
+                    ObjectNode shown = Json.object();
+                    filter.narrow(Call.of(endpoint).json(api), member, "targets")
+                            .path(member)
+                            .valueStream()
+                            .filter(request -> all.get()
+                                    || OPEN.contains(ApprovalDto.of(request).status()))
+                            .forEach(shown.putArray(member)::add);
+                    return shown;
+                },
+                shown -> RequestText.table(
+                        shown.path(member).valueStream().map(ApprovalDto::of).toList()));
+    }
+
+    private static void show(Declaration noun, Endpoint<Void, ApprovalDto> endpoint) {
+        Declaration show = noun.verb("show", "Shows a request with its difference.");
+        var id = id(show);
+        show.prints(_ -> Call.of(endpoint, id.get()), request -> RequestText.details(request, show.printer()));
+    }
+
+    private static void decide(
+            Declaration noun,
+            Endpoint<ApprovalCommentDto, ApprovalDto> approve,
+            Endpoint<ApprovalCommentDto, ApprovalDto> reject) {
+        decision(noun.verb("approve", "Approves somebody else's request."), approve);
+        decision(noun.verb("reject", "Rejects somebody else's request."), reject);
+    }
+
+    private static void decision(Declaration verb, Endpoint<ApprovalCommentDto, ApprovalDto> endpoint) {
+        var id = id(verb);
+        var comment = verb.option("--comment TEXT", "why; up to 1,000 characters");
+        verb.prints(
+                _ -> Call.of(endpoint, id.get()).body(new ApprovalCommentDto(comment.get())),
+                request -> RequestText.details(request, verb.printer()));
+    }
+
+    private static void finish(Declaration noun, Endpoint<?, ?> committing, Endpoint<?, ?> withdrawing) {
+        Declaration commit =
+                noun.verb("commit", "Makes your change once it is approved, or a proposal that you review.");
+        var approved = id(commit);
+        commit.changes(_ -> Call.of(committing, approved.get()));
+
+        Declaration withdraw = noun.verb("withdraw", "Removes a request that is not committed.");
+        var withdrawn = id(withdraw);
+        withdraw.tells(_ -> Call.of(withdrawing, withdrawn.get()), () -> "the request is withdrawn");
+    }
+
+    private static Supplier<String> id(Declaration verb) {
+        return verb.argument("REQUEST", "its id, as the list shows it");
+    }
+}

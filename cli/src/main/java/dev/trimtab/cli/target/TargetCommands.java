@@ -1,0 +1,149 @@
+package dev.trimtab.cli.target;
+
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.client.TargetList;
+import dev.trimtab.cli.common.ApprovalOption;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Lines;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.targets.AccountingDto;
+import dev.trimtab.contract.targets.DriftDto;
+import dev.trimtab.contract.targets.RemarkDto;
+import dev.trimtab.contract.targets.TargetDto;
+import dev.trimtab.contract.targets.TargetListDto;
+import dev.trimtab.contract.targets.TargetStateDto;
+import dev.trimtab.contract.targets.TargetsApi;
+import dev.trimtab.contract.transactions.MigrationDto;
+import dev.trimtab.contract.transactions.TransactionsApi;
+import java.util.List;
+import picocli.CommandLine.ParameterException;
+
+/** {@code targets}, {@code accounting}, {@code drift} and {@code migrate}. */
+public final class TargetCommands {
+    private TargetCommands() {}
+
+    public static void targets(Declaration targets) {
+        targets.describe(
+                "Lists what can be configured, and how its backend stands to its configuration. One target is shown with the systems behind its adapter.");
+        var name = targets.optionalArgument("TARGET", "the target to show", "");
+        targets.printsJson(
+                api -> name.get().isEmpty()
+                        ? new TargetList(api).all()
+                        : Call.of(TargetsApi.GET_TARGET, name.get()).json(api),
+                answer -> name.get().isEmpty() ? table(TargetListDto.of(answer)) : BackendState.lines(answer));
+    }
+
+    private static List<String> table(TargetListDto list) {
+        var table = new Table("name", "model", "version", "connection", "sync", "intended", "applied");
+        for (TargetDto target : list.targets()) {
+            TargetStateDto state = target.stateOr(new TargetStateDto());
+            String sync = BackendState.sync(state.syncOr(""), state.partlyInEffectOr(false));
+            table.row(
+                    target.name(),
+                    target.model(),
+                    target.version(),
+                    state.connection(),
+                    sync,
+                    target.revision(),
+                    state.appliedRevision());
+        }
+        return table.and()
+                .addEach("{} waits for its model to be loaded", list.loadingOrEmpty())
+                .toList();
+    }
+
+    public static void accounting(Declaration accounting) {
+        accounting.describe("Shows what a target's adapter does not send as it is configured, and why.");
+        var target = accounting.argument("TARGET", "the target's name");
+        var path = accounting.optionalArgument("PATH", "only what concerns this node", "/");
+        var all = accounting.flag("--all", "also labels, and what is disabled or unused; implied by a PATH");
+        accounting.prints(
+                _ -> Call.of(TargetsApi.GET_ACCOUNTING, target.get()).query("path", path.get()),
+                answer -> remarks(answer, target.get(), all.get() || !path.get().equals("/")),
+                answer -> answer.known() ? ExitCode.OK : ExitCode.NO_VERDICT);
+    }
+
+    private static List<String> remarks(AccountingDto answer, String target, boolean showsAll) {
+        if (!answer.known()) {
+            return Lines.of("not known: the target has no adapter, or it has not answered; see 'targets {}'", target);
+        }
+        List<RemarkDto> remarks = answer.remarks().stream()
+                .filter(one -> showsAll || !one.status().equals("not-needed"))
+                .toList();
+        var table = new Table("path", "status", "reason");
+        remarks.forEach(one ->
+                table.row(one.path(), one.status(), one.reason() + Plain.part(" Enforced: {}.", one.enforced())));
+        return remarks.isEmpty() ? List.of("the adapter sends everything that needs sending") : table.lines();
+    }
+
+    public static void drift(Declaration drift) {
+        drift.describe("Shows where a target's backend differs from the configuration, and settles it.");
+        var target = drift.argument("TARGET", "the target's name");
+        var way = drift.oneOf(
+                "--correct",
+                "gives the backend the configuration again",
+                "--adopt",
+                "makes what the backend has the configuration");
+        var approval = drift.options(new ApprovalOption());
+        drift.reword("--request-approval", "if --adopt needs a second person, asks for that approval; see 'approvals'");
+
+        OutputOptions output = drift.output();
+        drift.runs(api -> {
+            String name = target.get();
+            if (way.get().equals("--adopt")) {
+                output.print(api, approval.addTo(Call.of(TargetsApi.ADOPT_DRIFT, name)), ChangeText::committed);
+            } else if (approval.isGiven()) {
+                throw new WrongInputException("--request-approval needs --adopt");
+            } else if (way.get().equals("--correct")) {
+                output.print(
+                        api,
+                        Call.of(TargetsApi.CORRECT_DRIFT, name),
+                        _ -> Lines.of("the backend of {} gets the configuration again", name));
+            } else {
+                DriftDto found = output.print(api, Call.of(TargetsApi.GET_DRIFT, name), one -> differences(one, name));
+                return found.known() ? ExitCode.OK : ExitCode.NO_VERDICT;
+            }
+            return ExitCode.OK;
+        });
+    }
+
+    private static List<String> differences(DriftDto drift, String target) {
+        if (!drift.known()) {
+            return Lines.of(
+                    "not known now: the backend is being changed, has refused a change, cannot be reached or does not tell what it has; see 'targets {}'",
+                    target);
+        }
+        if (drift.edits().isEmpty()) {
+            return Lines.of("compared at {}: no difference", drift.checked());
+        }
+        var table = new Table("path", "backend has", "intended");
+        drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), edit.after()));
+        return table.and()
+                .add("compared at {}{}", drift.checked(), drift.moreOr(false) ? "; there are more differences" : "")
+                .toList();
+    }
+
+    public static void migrate(Declaration migrate) {
+        migrate.describe(
+                "Gives targets another version of their model, and migrates their configurations, in one transaction."
+                        + " With --dry-run, names everything that would be lost, invented or changed.");
+        var version = migrate.requiredOption("--to VERSION", "the version to migrate to");
+        var model =
+                migrate.option("--all MODEL", "every target of the model that has another version; for a dry run only");
+        var targets = migrate.arguments("TARGET", "0..*", "the targets to migrate", String.class);
+        migrate.changesWithoutAsking(_ -> {
+            if (targets.get().isEmpty() == model.get().isEmpty()) {
+                throw new ParameterException(
+                        migrate.spec().commandLine(), "name the targets, or all of a model with --all");
+            }
+            var body = new MigrationDto(version.get());
+            return Call.of(TransactionsApi.MIGRATE_TARGETS)
+                    .body(model.get().isEmpty() ? body.withTargets(targets.get()) : body.withModel(model.get()));
+        });
+    }
+}

@@ -1,0 +1,170 @@
+package dev.trimtab.cli.workflow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Lines;
+import dev.trimtab.cli.text.Outline;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.RefusedException;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.workflows.CancellationDto;
+import dev.trimtab.contract.workflows.CancelledInstancesDto;
+import dev.trimtab.contract.workflows.ReasonDto;
+import dev.trimtab.contract.workflows.WorkflowDecisionDto;
+import dev.trimtab.contract.workflows.WorkflowInstanceDto;
+import dev.trimtab.contract.workflows.WorkflowPlanDto;
+import dev.trimtab.contract.workflows.WorkflowsApi;
+import java.net.HttpURLConnection;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.function.BiFunction;
+
+/** {@code workflows}. */
+public final class WorkflowCommands {
+    private WorkflowCommands() {}
+
+    public static void workflows(Declaration workflows) {
+        workflows.describe("Lists the workflows that can be started; starts one, and shows and steers what runs.");
+        workflows.prints(_ -> Call.of(WorkflowsApi.LIST_WORKFLOWS), WorkflowText::workflows);
+        start(workflows.verb("start", "Starts a workflow, or shows the transactions that it would make."));
+        instances(workflows.verb("instances", "Lists what runs and what has run, the newest first."));
+        show(
+                workflows.verb(
+                        "show",
+                        "Shows an instance: what it did, where it stands and what it waits for. Given the name of a workflow, it shows that."));
+        cancelFailed(workflows.verb(
+                "cancel-failed",
+                "Ends all instances of a workflow that have failed. What they have changed stays; say why."));
+        decide(
+                workflows.verb("retry", "Does the step again at which an instance has failed."),
+                (id, _) -> Call.of(WorkflowsApi.RETRY_WORKFLOW_INSTANCE, id).rawBody(Json.object()));
+        decide(
+                workflows.verb("skip", "Goes on behind the step at which an instance has failed; say why."),
+                (id, why) -> Call.of(WorkflowsApi.SKIP_WORKFLOW_STEP, id).body(new ReasonDto(why)));
+        decide(
+                workflows.verb("cancel", "Ends an instance. What it has changed stays; say why."),
+                (id, why) -> Call.of(WorkflowsApi.CANCEL_WORKFLOW_INSTANCE, id).body(new CancellationDto(why, false)));
+        decide(
+                workflows.verb("undo", "Ends an instance and undoes what it has changed; say why."),
+                (id, why) -> Call.of(WorkflowsApi.CANCEL_WORKFLOW_INSTANCE, id).body(new CancellationDto(why, true)));
+        decide(
+                workflows.verb("approve", "Says yes to an instance that asks a group you are in."),
+                (id, why) ->
+                        Call.of(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, id).body(new WorkflowDecisionDto(true, why)));
+        decide(
+                workflows.verb("refuse", "Says no to an instance that asks a group you are in."),
+                (id, why) ->
+                        Call.of(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, id).body(new WorkflowDecisionDto(false, why)));
+    }
+
+    private static void start(Declaration start) {
+        var name = start.argument("NAME", "name of the workflow");
+        var input = start.optionalArgumentOf("INPUT", "JSON, such as '{\"site\": \"rome\"}'", String.class);
+        var file = start.optionOf(
+                "-f, --file FILE",
+                "reads the input as JSON or YAML from a file, or from standard input when it is -",
+                Path.class);
+        var dryRun = start.flag(
+                "--dry-run",
+                "only shows the transactions that it would make; ends with 0 only if it would be completed");
+        var earlierKey = start.option(
+                "--idempotency-key KEY",
+                "the key of an earlier try: if that one has started an instance, no second one is started");
+        var wait = new WorkflowWait(start);
+        OutputOptions output = start.output();
+        start.runs(api -> {
+            var empty = Call.of(WorkflowsApi.START_WORKFLOW, checked(name.get()));
+            if (input.get().isPresent() && file.get().isPresent()) {
+                throw new WrongInputException("give one of INPUT and --file");
+            }
+            var call = empty.body(
+                    file.get().isPresent()
+                            ? start.terminal().file(file.get().get()).document().json()
+                            : Json.value(input.get().orElse("{}")));
+            if (dryRun.get()) {
+                JsonNode answer = output.print(
+                        api, call.query("dry-run", true), plan -> WorkflowText.plan(WorkflowPlanDto.of(plan)));
+                return WorkflowWait.verdict(WorkflowPlanDto.of(answer).status());
+            }
+            String key = earlierKey.get().isEmpty() ? UUID.randomUUID().toString() : earlierKey.get();
+            return wait.print(api, call.header("Idempotency-Key", key).json(api), output);
+        });
+    }
+
+    private static void instances(Declaration instances) {
+        var workflow = instances.option("-w, --workflow NAME", "only those of this workflow");
+        var status = instances.option(
+                "--status STATUS", "only those that are running, failed, completed, cancelled or compensated");
+        var limit = instances.option("--limit COUNT", "how many at most, up to 1000; default 100", 100);
+        instances.prints(
+                _ -> Call.of(WorkflowsApi.LIST_WORKFLOW_INSTANCES)
+                        .query("limit", limit.get())
+                        .filter("workflow", workflow.get())
+                        .filter("status", status.get()),
+                WorkflowText::instances);
+    }
+
+    private static void show(Declaration show) {
+        var id = show.argument("ID", "the instance, as 'workflows instances' lists it; or a workflow");
+        var wait = new WorkflowWait(show);
+        OutputOptions output = show.output();
+        show.runs(api -> {
+            JsonNode instance;
+            try {
+                instance = Call.of(WorkflowsApi.GET_WORKFLOW_INSTANCE, id.get()).json(api);
+            } catch (RefusedException noInstance) {
+                JsonNode workflow = workflowOrThrow(api, id.get(), noInstance);
+                output.print(workflow, () -> Outline.lines(workflow));
+                return ExitCode.OK;
+            }
+            return wait.print(api, instance, output);
+        });
+    }
+
+    private static JsonNode workflowOrThrow(ApiClient api, String name, RefusedException noInstance) {
+        if (noInstance.problem().status() != HttpURLConnection.HTTP_NOT_FOUND) {
+            throw noInstance;
+        }
+        try {
+            return Call.of(WorkflowsApi.GET_WORKFLOW, name).json(api);
+        } catch (RefusedException _) {
+            throw noInstance;
+        }
+    }
+
+    private static void cancelFailed(Declaration cancel) {
+        var name = cancel.argument("NAME", "name of the workflow");
+        var reason = cancel.requiredOption("-m, --reason TEXT", "why; the records of the instances keep it");
+        cancel.printsJson(
+                api -> {
+                    var call = Call.of(WorkflowsApi.CANCEL_FAILED_WORKFLOW_INSTANCES, checked(name.get()))
+                            .body(new ReasonDto(reason.get()));
+                    int cancelled = 0;
+                    CancelledInstancesDto some;
+                    do { // the server ends a limited number at once
+                        some = call.send(api);
+                        cancelled += some.cancelled();
+                    } while (some.left() > 0 && some.cancelled() > 0);
+                    return new CancelledInstancesDto(cancelled, some.left()).toJson();
+                },
+                all -> Lines.of("{} cancelled", CancelledInstancesDto.of(all).cancelled()));
+    }
+
+    /** @param request takes the instance's id and the reason */
+    private static void decide(Declaration verb, BiFunction<String, String, Call<?, WorkflowInstanceDto>> request) {
+        var id = verb.argument("ID", "the instance; 'workflows instances' lists them");
+        var reason = verb.option("-m, --reason TEXT", "why; the record of the instance keeps it");
+        verb.prints(_ -> request.apply(id.get(), reason.get()), WorkflowText::details);
+    }
+
+    private static String checked(String name) {
+        if (!name.matches("[a-z0-9-]+")) {
+            throw new WrongInputException("'" + name + "' is no name of a workflow");
+        }
+        return name;
+    }
+}

@@ -1,0 +1,136 @@
+package dev.trimtab.cli.feature.gitops;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Failures;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.config.SavedPlan;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Lines;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.gitops.ExportDto;
+import dev.trimtab.contract.gitops.ExportRequestDto;
+import dev.trimtab.contract.gitops.GitopsApi;
+import dev.trimtab.contract.gitops.PlanDto;
+import dev.trimtab.contract.gitops.PlanRequestDto;
+import dev.trimtab.document.ConfigFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** {@code export} and {@code plan}, which work on a folder of configuration files. */
+final class FolderCommands {
+    private FolderCommands() {}
+
+    static void export(Declaration command) {
+        command.describe(
+                "Writes configurations as YAML: a folder for each target, a file for each entry of an outermost list.",
+                "Secrets are sealed. In the folder of an exported target, files of entries that are gone are deleted.");
+        var directory = command.argument("DIR", "the folder; it is made if it is missing", Path.class);
+        var targets = targets(command);
+        command.runs(api -> {
+            Path folder = directory.get();
+            FolderListing listing =
+                    Files.exists(folder) ? FolderListing.of(folder, targets.get()) : FolderListing.empty();
+            var body = new ExportRequestDto(targets.get(), listing.files(), listing.special());
+            ExportDto export = Call.of(GitopsApi.EXPORT_FILES)
+                    .body(body)
+                    .longerBy(SavedPlan.LARGE)
+                    .send(api);
+            int changed = new ConfigFolder(folder).write(export.files(), Set.copyOf(export.gone()), listing.texts());
+            warnings(export, listing.texts().keySet(), targets.get().isEmpty()).forEach(command.terminal()::warn);
+            int count = export.targets().size();
+            command.terminal()
+                    .out()
+                    .println(folder + " has " + export.files().size() + " files of " + count
+                            + (count == 1 ? " target; " : " targets; ") + changed + " changed");
+            return ExitCode.OK;
+        });
+    }
+
+    /** @param old the names of the files that the folder had */
+    private static List<String> warnings(ExportDto export, Set<String> old, boolean isOfAllTargets) {
+        Set<String> exported = Set.copyOf(export.targets());
+        Set<String> gone = Set.copyOf(export.gone());
+        List<String> unknown = old.stream()
+                .filter(name -> exported.contains(ConfigFiles.target(name))
+                        && !export.files().containsKey(name)
+                        && !ConfigFiles.isReferable(name)
+                        && !gone.contains(name))
+                .toList();
+        List<String> faults =
+                export.skippedOrEmpty().stream().map(Failures::fault).toList();
+        List<String> folders = old.stream()
+                .map(ConfigFiles::target)
+                .distinct()
+                .filter(target -> isOfAllTargets && !exported.contains(target))
+                .toList();
+        return new Lines()
+                .addEach("{} is the file of no entry that you see; it is left as it is", unknown)
+                .addEach(
+                        "you may not reveal the secrets of {}: they stay as the files had them, or are written as (secret)",
+                        export.masked())
+                .addEach(
+                        "the export of {} is partial: what you may not read stays as the files had it, and is missing in new files."
+                                + " Following them, or 'plan --prune', would delete it",
+                        export.partialOrEmpty())
+                .addEach("{}; it is left as it is, because it may have values that you do not see", faults)
+                .addEach("the folder {} is of no target that you see; it is left as it is", folders)
+                .toList();
+    }
+
+    static void plan(Declaration command) {
+        command.describe(
+                "Shows what it would change to make the configuration that of the files in a folder, as export writes them.",
+                "Only targets that have files are compared. 'apply --plan FILE' makes a plan that was saved with --out.");
+        OutputOptions output = command.output();
+        var folder = command.argument("DIR", "the folder", Path.class);
+        var targets = targets(command);
+        var prune = command.flag("--prune", "what the files lack is removed");
+        var out = command.optionOf("--out FILE", "saves the plan; its secrets stay sealed", Path.class);
+        var exitCode = command.flag("--exit-code", "ends with " + ExitCode.DIFFERENT + " if there is a difference");
+        command.runs(api -> {
+            FolderListing listing = listingWithFiles(folder.get(), targets.get());
+            var body = new PlanRequestDto(listing.files(), listing.special(), prune.get());
+            JsonNode answer = Call.of(GitopsApi.MAKE_PLAN)
+                    .body(body)
+                    .longerBy(SavedPlan.LARGE)
+                    .json(api);
+            if (out.get().isPresent()) {
+                Files.writeString(out.get().get(), SavedPlan.text(body.toJson(), answer));
+            }
+            var plan = PlanDto.of(answer);
+            output.print(
+                    answer,
+                    () -> new Lines()
+                            .addAll(command.printer().wouldChange(ApiChangeDto.of(answer)))
+                            .addAll(GitText.places(plan))
+                            .toList());
+            return exitCode.get() && plan.changed() ? ExitCode.DIFFERENT : ExitCode.OK;
+        });
+    }
+
+    private static FolderListing listingWithFiles(Path folder, List<String> targets) throws IOException {
+        FolderListing listing = FolderListing.of(folder, targets);
+        Set<String> listed = listing.targets();
+        for (String target : targets) {
+            if (!listed.contains(target)) {
+                throw new WrongInputException(folder + " has no files of target " + target);
+            }
+        }
+        if (listed.isEmpty()) {
+            throw new WrongInputException(
+                    folder + " has no files of a target: expected a folder for each, as export writes them");
+        }
+        return listing;
+    }
+
+    private static Supplier<List<String>> targets(Declaration command) {
+        return command.repeatedOption("-t, --target TARGET", "only this target; may be repeated");
+    }
+}
