@@ -22,7 +22,7 @@ public final class Dtos {
     }
 
     public static @Nullable Long nullIfZero(long number) {
-        return number > 0 ? number : null;
+        return number == 0 ? null : number;
     }
 
     public static @Nullable Boolean nullIfFalse(boolean flag) {
