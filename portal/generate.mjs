@@ -1,5 +1,5 @@
-// Writes what the portal takes from other folders to target/api/: the types of the API, as its document describes them, the workflows
-// that come with the server, and the names of its start-up settings.
+// Writes what the portal takes from other folders to target/api/: the types of the API, as its fragments describe them, the pages of
+// the features, the workflows that come with the server, and the names of its start-up settings.
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import openapiTS, { astToString } from 'openapi-typescript';
@@ -8,7 +8,8 @@ import openapiTS, { astToString } from 'openapi-typescript';
 const common = readFileSync('../server/api/src/main/openapi/common.yaml', 'utf8');
 const document = { ...load(common), paths: {} };
 delete document['x-parts'];
-const modules = ['api', 'app', ...readdirSync('../server/features').sort().map(name => `features/${name}`)];
+const features = readdirSync('../server/features').filter(name => existsSync(`../server/features/${name}/pom.xml`)).sort();
+const modules = ['api', 'app', ...features.map(name => `features/${name}`)];
 for (const folder of modules.map(module => `../server/${module}/src/main/openapi`).filter(existsSync)) {
   for (const file of readdirSync(folder).sort().filter(name => name !== 'common.yaml')) {
     const fragment = load(`common:\n${common.replace(/^(?=.)/gm, '  ')}${readFileSync(`${folder}/${file}`, 'utf8')}`);
@@ -20,6 +21,14 @@ const shared = JSON.parse(readFileSync('../api-gen/src/main/resources/openapi/co
 for (const [kind, parts] of Object.entries(shared)) document.components[kind] = { ...parts, ...document.components[kind] };
 mkdirSync('target/api', { recursive: true });
 writeFileSync('target/api/v1.d.ts', astToString(await openapiTS(document, { emptyObjectsUnknown: true })));
+
+// The pages of a feature whose folder is deleted are not compiled: its types are gone.
+const paged = features.filter(name => existsSync(`src/app/pages/${name}/feature.ts`));
+writeFileSync('target/api/features.ts', `import { Routes } from '@angular/router';
+${paged.map(name => `import * as ${name} from '../../src/app/pages/${name}/feature';\n`).join('')}
+export const FEATURE_ROUTES: Routes = [${paged.map(name => `...${name}.ROUTES`).join(', ')}];
+export const FEATURE_MENU: { name: string; link: string; words?: string }[] = [${paged.map(name => `...${name}.MENU`).join(', ')}];
+`);
 
 const library = '../workflow/library';
 const workflows = readdirSync(library).map(file => {

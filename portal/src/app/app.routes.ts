@@ -1,4 +1,5 @@
 import { Routes } from '@angular/router';
+import { FEATURE_ROUTES } from '@features';
 import { Frame } from './frame/frame';
 import { mustBeSignedIn } from './frame/must-be-signed-in';
 import { MODELS } from './models/index';
@@ -38,8 +39,7 @@ export const routes: Routes = [
       { path: 'new-workflow/:name', title: 'Start a workflow', loadComponent: () => import('./pages/workflows/start-workflow').then(m => m.StartWorkflowPage) },
       { path: 'approvals', title: 'Approvals', loadComponent: () => import('./pages/approvals/approvals').then(m => m.ApprovalsPage) },
       { path: 'approvals/:id', title: 'Request for approval', loadComponent: () => import('./pages/approvals/approval').then(m => m.ApprovalPage) },
-      { path: 'loops', title: 'Control loops', loadComponent: () => import('./pages/loops/loops').then(m => m.LoopsPage) },
-      { path: 'loops/:name', title: 'Control loop', loadComponent: () => import('./pages/loops/loop').then(m => m.LoopPage) },
+      ...FEATURE_ROUTES,
       { path: 'models', title: 'Models', loadComponent: () => import('./pages/models/models').then(m => m.ModelsPage) },
       { path: 'new-model', title: 'New model', loadComponent: () => import('./pages/models/new-model').then(m => m.NewModelPage) },
       { path: 'audit', title: 'Audit', loadComponent: () => import('./pages/audit/audit').then(m => m.AuditPage) },

@@ -1,14 +1,12 @@
 import { inject, Injectable } from '@angular/core';
-import type { components } from '@api';
 import { Http } from './http';
 import { AnswerOf, url } from './url';
 
 export type Dial = AnswerOf<'/api/v1/targets/{target}/dials', 'get'>['dials'][number];
 export type Point = AnswerOf<'/api/v1/targets/{target}/dials/history', 'get'>['points'][number];
 export type Timeline = AnswerOf<'/api/v1/transactions/{index}/timeline', 'get'>;
-export type Loop = components['schemas']['Loop'];
 
-/** Measurements, the stages of transactions, and control loops. */
+/** Measurements, and the stages of transactions. */
 @Injectable({ providedIn: 'root' })
 export class Telemetry {
   private readonly http = inject(Http);
@@ -24,17 +22,5 @@ export class Telemetry {
 
   timeline(index: number, signal?: AbortSignal): Promise<Timeline> {
     return this.http.get(url('/api/v1/transactions/{index}/timeline', { index }), undefined, signal);
-  }
-
-  async loops(signal?: AbortSignal): Promise<Loop[]> {
-    return (await this.http.get(url('/api/v1/loops'), undefined, signal)).loops;
-  }
-
-  loop(name: string, signal?: AbortSignal): Promise<Loop> {
-    return this.http.get(url('/api/v1/loops/{name}', { name }), undefined, signal);
-  }
-
-  async release(name: string): Promise<void> {
-    await this.http.send('POST', url('/api/v1/loops/{name}/release', { name }));
   }
 }

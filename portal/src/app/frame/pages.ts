@@ -1,4 +1,5 @@
 import { computed, inject, Injectable, resource, signal } from '@angular/core';
+import { FEATURE_MENU } from '@features';
 import START_UP from '@settings';
 import { MANUAL } from '../api/manual';
 import { Session } from '../api/session';
@@ -94,7 +95,7 @@ export class Pages {
           { name: 'Services', link: '/services', words: 'catalogue order instances' },
           { name: 'Workflows', link: '/workflows' },
           { name: 'Approvals', link: '/approvals', words: 'approve requests second person four eyes' },
-          { name: 'Loops', link: '/loops', words: 'control' },
+          ...FEATURE_MENU,
           { name: 'History', link: '/history', words: 'transactions undo rollback' },
           { name: 'Changes', link: '/changes', words: 'review commit', isUnlisted: true },
           { name: 'Change password', link: '/password', isUnlisted: true },

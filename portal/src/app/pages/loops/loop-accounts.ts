@@ -1,12 +1,12 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { People } from '../../api/people';
 import { Session } from '../../api/session';
-import { Loop } from '../../api/telemetry';
 import { grantOf, groupOf } from '../../model/groups';
 import { Attempt } from '../../ui/attempt';
 import { CopyButton } from '../../ui/copy-button';
 import { latest } from '../../ui/latest';
 import { ProblemNote } from '../../ui/problem-note';
+import { Loop } from './loops-api';
 
 const TOKEN_DAYS = 90;
 /** An operator only while the account's loop exists. */

@@ -2,7 +2,6 @@ import { Component, computed, inject, input, resource, signal } from '@angular/c
 import { Router, RouterLink } from '@angular/router';
 import { ChangeSets, Edit, Effect } from '../../api/change-sets';
 import { SYSTEM } from '../../api/targets';
-import { Loop, Telemetry } from '../../api/telemetry';
 import { editsOf } from '../../api/transactions';
 import { Basket } from '../../api/basket';
 import { child, formatPath, parsePath } from '../../model/path';
@@ -17,6 +16,7 @@ import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { refresh } from '../../ui/refresh';
 import { MODE } from './words';
+import { Loop, LoopsApi } from './loops-api';
 
 /** One loop: what waits for a reviewer, what holds it back, and what it did. */
 @Component({
@@ -27,7 +27,7 @@ import { MODE } from './words';
     '.card, tt-problem { margin-top: 16px; } section { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; overflow-wrap: anywhere; }',
 })
 export class LoopPage {
-  private readonly api = inject(Telemetry);
+  private readonly api = inject(LoopsApi);
   private readonly changeSets = inject(ChangeSets);
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);

@@ -2,7 +2,6 @@ import { Component, inject, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Rights } from '../../api/rights';
 import { SYSTEM } from '../../api/targets';
-import { Telemetry } from '../../api/telemetry';
 import { parsePath } from '../../model/path';
 import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
@@ -12,6 +11,7 @@ import { refresh } from '../../ui/refresh';
 import { MODE } from './words';
 import { AddSetting } from '../../ui/add-setting';
 import { LoopAccounts } from './loop-accounts';
+import { LoopsApi } from './loops-api';
 
 /** The programs that change settings by themselves. */
 @Component({
@@ -68,7 +68,7 @@ import { LoopAccounts } from './loop-accounts';
   styles: '.card, .card + p, tt-problem { margin-top: 16px; }',
 })
 export class LoopsPage {
-  private readonly api = inject(Telemetry);
+  private readonly api = inject(LoopsApi);
   private readonly rights = inject(Rights);
   protected readonly words = MODE;
   protected readonly all = resource({ loader: ({ abortSignal }) => this.api.loops(abortSignal) });

@@ -1,5 +1,5 @@
-import { Loop } from '../../api/telemetry';
 import { Tone } from '../../ui/pill';
+import { Loop } from './loops-api';
 
 export const MODE: Record<Loop['mode'], { text: string; tone: Tone; verb: string }> = {
   active: { text: 'active', tone: 'good', verb: 'Let it act' },
