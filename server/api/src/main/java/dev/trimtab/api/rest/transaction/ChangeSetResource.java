@@ -118,7 +118,7 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                         .orElse(null));
     }
 
-    /** @param usualComment where the request has none; if it is empty too, the title is taken */
+    /** Commits a change set. Its comment is that of the request, or else {@code usualComment}, or else its title. */
     public void commit(Call<?> call, String id, String usualComment) {
         Principal principal = call.principal();
         WriteOptions options = changes.options(call);
