@@ -76,7 +76,7 @@ final class Catalog {
             Job.PEOPLE.command(3, "password", PasswordCommand::new),
             Job.PEOPLE.command(4, "policy", PolicyCommand::of),
             Job.PEOPLE.declare(5, "audit", AuditCommand::declare),
-            Job.OPERATE.command(1, "backup", BackupCommand::new),
+            Job.OPERATE.declare(1, "backup", BackupCommand::declare),
             TopCommand.hidden(FindBackupCommand.NAME, FindBackupCommand::new),
             TopCommand.hidden(
                     CompleteCommand.NAME, terminal -> new CompleteCommand(terminal, () -> Main.commandLine(terminal))));

@@ -6,6 +6,7 @@ import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetAddress;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Help.Ansi;
 final class Training {
     private static final byte[] ANSWER = """
             {"url": "/x", "name": "x", "list": [{"name": "x", "value": 1.5}], "changed": true, "transaction": 1,
+             "time": "2026-01-01T00:00:00.5Z",
              "targets": [{"name": "x", "target": "x", "revision": 1, "edits": [{"path": "/x", "before": 1, "after": 2}]}]}""".getBytes(StandardCharsets.UTF_8);
     private static final List<String> COMMANDS = List.of(
             "--help",
@@ -35,6 +37,8 @@ final class Training {
             "diff -t x /x 1",
             "diff -t x /x -f -",
             "delete -t x /x",
+            "allocate -t x /x",
+            "transactions 1",
             "explain -t x /x",
             "complete trimtab");
 
@@ -47,10 +51,15 @@ final class Training {
         String url = "http://127.0.0.1:" + server.getAddress().getPort();
         for (String command : COMMANDS) {
             String words = command.startsWith("-") ? command : command + " --server " + url;
-            if (Main.run(terminal(), words.split(" ", -1)) != ExitCode.OK) {
+            if (Main.run(terminal(new OutputStreamWriter(System.err, StandardCharsets.UTF_8)), words.split(" ", -1))
+                    != ExitCode.OK) {
                 throw new IllegalStateException("the command '" + words + "' failed");
             }
         }
+        // Some need options and fail. They load their classes all the same.
+        Catalog.all()
+                .filter(command -> !command.aliases().isEmpty())
+                .forEach(noun -> Main.run(terminal(Writer.nullWriter()), noun.name(), "--server", url));
         server.stop(0);
     }
 
@@ -62,11 +71,11 @@ final class Training {
         }
     }
 
-    private static Terminal terminal() {
+    private static Terminal terminal(Writer errors) {
         return new Terminal(
                 new ByteArrayInputStream("a: [1, b]".getBytes(StandardCharsets.UTF_8)),
                 new PrintWriter(Writer.nullWriter()),
-                new PrintWriter(System.err, true, StandardCharsets.UTF_8),
+                new PrintWriter(errors, true),
                 Ansi.OFF,
                 Map.of("TRIMTAB_SESSION", "/nonexistent/session.json"));
     }

@@ -4,6 +4,7 @@ import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.grammar.Syntax;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.contract.identity.IdentityApi;
 import dev.trimtab.contract.identity.RightDto;
@@ -12,20 +13,21 @@ import dev.trimtab.contract.identity.RightRuleDto;
 import dev.trimtab.contract.identity.RightsDto;
 import java.util.List;
 import java.util.Map;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
 
 /** {@code policy}: why somebody may do something, or may not. */
-@Command(name = "policy", description = "Explains who may do what.", synopsisSubcommandLabel = "explain")
 public final class PolicyCommand {
     private PolicyCommand() {}
 
-    public static CommandLine of(Terminal terminal) {
-        Declaration explain = new Declaration(terminal, "explain")
-                .describe(
-                        "Shows what somebody may do at a place, and which rule of which role says so.",
-                        "Without --user it is about you. For others you need the right to administer or to audit the server.",
-                        "Example: trimtab policy explain -t acme /site --user olga");
+    public static Syntax of(Terminal terminal) {
+        var policy = new Syntax("policy");
+        policy.describe("Explains who may do what.");
+        policy.spec().usageMessage().synopsisSubcommandLabel("explain");
+
+        var explain = new Declaration(terminal, "explain");
+        explain.describe(
+                "Shows what somebody may do at a place, and which rule of which role says so.",
+                "Without --user it is about you. For others you need the right to administer or to audit the server.",
+                "Example: trimtab policy explain -t acme /site --user olga");
         var target = explain.requiredOption("-t, --target TARGET", "on which target");
         var path = explain.optionalArgument("PATH", "where; without it the whole target", ConfigPath.ROOT);
         var user = explain.optionOf("--user NAME", "a user or service account of the server", String.class);
@@ -40,7 +42,8 @@ public final class PolicyCommand {
                         .query("user", user.get().orElse(null))
                         .query("groups", groups.get().orElse(null)),
                 PolicyCommand::table);
-        return new CommandLine(new PolicyCommand()).addSubcommand(explain.commandLine());
+        policy.verb(explain);
+        return policy;
     }
 
     private static List<String> table(RightsDto rights) {

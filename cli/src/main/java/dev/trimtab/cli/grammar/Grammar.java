@@ -40,16 +40,13 @@ public final class Grammar {
     }
 
     private static CommandLine commandLine(Object command) {
-        if (command instanceof Declaration declared) {
-            return declared.commandLine();
-        }
-        return command instanceof CommandLine line ? line : new CommandLine(command);
+        return command instanceof Syntax declared ? declared.commandLine() : new CommandLine(command);
     }
 
     /** Another instance of the noun, without its subcommands. */
     private static CommandSpec bare(Supplier<Object> maker) {
         Object command = maker.get();
-        return command instanceof Declaration declared ? declared.spec() : CommandSpec.forAnnotatedObject(command);
+        return command instanceof Syntax declared ? declared.spec() : CommandSpec.forAnnotatedObject(command);
     }
 
     private static CommandSpec list(CommandSpec noun) {

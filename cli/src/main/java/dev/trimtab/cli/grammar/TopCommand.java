@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param aliases the other spellings of a noun; empty for any other command
  * @param job its heading in the help; null if it is hidden
  * @param rank its position under that heading
- * @param maker makes a new instance at each call, as a {@link Declaration} or as anything that picocli takes
+ * @param maker makes a new instance at each call, as a {@link Syntax}, an annotated object or a spec
  */
 public record TopCommand(
         String name, List<String> aliases, @Nullable Job job, int rank, Function<Terminal, Object> maker) {

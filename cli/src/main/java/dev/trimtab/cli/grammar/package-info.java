@@ -1,4 +1,4 @@
-/** The one grammar of all commands: singular and plural, {@code list} and {@code show}, {@code -t}, and which arguments are names. */
+/** How commands are declared, and their one grammar: singular and plural, {@code list} and {@code show}, {@code -t}, and which arguments are names. */
 @NullMarked
 package dev.trimtab.cli.grammar;
 

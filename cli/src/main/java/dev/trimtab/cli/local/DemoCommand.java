@@ -68,8 +68,7 @@ final class DemoCommand implements Callable<Integer> {
             arguments.addAll(List.of("--gnmi-port", gnmiPort.toString()));
         }
         stages.forEach(stage -> arguments.addAll(List.of("--stage", stage)));
-        Program.DEMO.run(arguments);
-        return 0;
+        return Program.DEMO.run(arguments);
     }
 
     /** The demo's jar is not on the class path of the help and the completion. A test compares the two lists. */

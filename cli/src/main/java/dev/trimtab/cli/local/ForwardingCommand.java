@@ -30,7 +30,6 @@ final class ForwardingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        program.run(arguments);
-        return 0;
+        return program.run(arguments);
     }
 }

@@ -1,8 +1,11 @@
 package dev.trimtab.cli.local;
 
+import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.grammar.Job;
+import dev.trimtab.cli.grammar.Syntax;
 import dev.trimtab.cli.grammar.TopCommand;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 
 /** The commands of this package. */
 public final class LocalCommands {
@@ -11,10 +14,10 @@ public final class LocalCommands {
     public static List<TopCommand> all() {
         return List.of(
                 Job.START.command(1, "demo", _ -> new DemoCommand()),
-                Job.START.command(2, "up", _ -> new UpCommand()),
-                Job.OPERATE.command(2, "restore", _ -> new RestoreCommand()),
-                Job.OPERATE.command(3, "cluster", _ -> new ClusterCommand()),
-                Job.OPERATE.command(4, "reset-password", _ -> new ResetPasswordCommand()),
+                Job.START.command(2, "up", _ -> up()),
+                Job.OPERATE.command(2, "restore", _ -> restore()),
+                Job.OPERATE.command(3, "cluster", _ -> ClusterCommands.cluster()),
+                Job.OPERATE.command(4, "reset-password", _ -> resetPassword()),
                 Job.OPERATE.command(
                         5,
                         "sd-core",
@@ -26,6 +29,39 @@ public final class LocalCommands {
                                 "plugin-host",
                                 "Runs the code of a model in a process of its own.",
                                 Program.PLUGIN_HOST)));
+    }
+
+    private static Syntax up() {
+        var up = new Syntax("up");
+        up.describe("Starts a server, which runs until SIGTERM or Ctrl-C.");
+        var settings = up.options(new SettingsOption());
+        up.executes(() -> {
+            settings.run();
+            new CountDownLatch(1).await(); // the process ends when a command returns
+            return ExitCode.OK;
+        });
+        return up;
+    }
+
+    private static Syntax restore() {
+        var restore = new Syntax("restore");
+        restore.describe("Unpacks a backup into the empty data folder of a stopped server.\n"
+                + "The settings name the data folder, and the key file of the server that the backup was taken of.");
+        var settings = restore.options(new SettingsOption());
+        var backup = restore.argument("FILE", "the backup");
+        restore.executes(() -> settings.run("restore", backup.get()));
+        return restore;
+    }
+
+    private static Syntax resetPassword() {
+        var reset = new Syntax("reset-password");
+        reset.describe(
+                "Gives an administrator a new password, on the data of a stopped server, or in a running cluster.\n"
+                        + "The user is made an administrator and enabled, or added.");
+        var settings = reset.options(new SettingsOption());
+        var user = reset.optionalArgument("USER", "default: admin", "admin");
+        reset.executes(() -> settings.run("reset-password", user.get()));
+        return reset;
     }
 
     /** {@code models compare}. */

@@ -1,5 +1,6 @@
 package dev.trimtab.cli.local;
 
+import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.client.WrongInputException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
@@ -12,8 +13,8 @@ public record Program(String mainClass) {
     static final Program PLUGIN_HOST = new Program("dev.trimtab.pluginhost.PluginHost");
     static final Program MODEL_TOOLS = new Program("dev.trimtab.modeltools.Main");
 
-    /** Runs its main method in this process. */
-    public void run(List<String> arguments) throws Exception {
+    /** Runs its main method in this process, and returns the exit code 0. */
+    public int run(List<String> arguments) throws Exception {
         Class<?> main;
         try {
             main = Class.forName(mainClass);
@@ -23,6 +24,7 @@ public record Program(String mainClass) {
         }
         try {
             main.getMethod("main", String[].class).invoke(null, (Object) arguments.toArray(String[]::new));
+            return ExitCode.OK;
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
         }

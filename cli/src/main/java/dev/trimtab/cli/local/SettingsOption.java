@@ -16,11 +16,11 @@ final class SettingsOption {
     private @Nullable String file;
 
     /** Runs the server's program with these arguments and the settings file. */
-    void run(String... arguments) throws Exception {
+    int run(String... arguments) throws Exception {
         var all = new ArrayList<>(List.of(arguments));
         if (file != null) {
             all.addAll(List.of("--config", file));
         }
-        Program.SERVER.run(all);
+        return Program.SERVER.run(all);
     }
 }

@@ -7,7 +7,9 @@ import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.ShowVerb;
+import dev.trimtab.cli.grammar.Syntax;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.cli.local.Program;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.contract.services.ServiceDto;
 import dev.trimtab.contract.services.ServiceOfferDto;
@@ -16,6 +18,7 @@ import dev.trimtab.contract.services.ServicesDto;
 import dev.trimtab.contract.targets.TargetsApi;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** {@code services}. */
 public final class ServiceCommands implements FeatureCommands {
@@ -55,7 +58,7 @@ public final class ServiceCommands implements FeatureCommands {
                 "Writes the values of a service that an earlier release rendered otherwise. --dry-run shows them."));
         services.verb(new ServicesOfferCommand(services.terminal()));
         InstanceCommands.addTo(services);
-        services.verb(new ServicesTestCommand());
+        services.verb(test());
     }
 
     private static List<String> table(ServicesDto list) {
@@ -91,5 +94,21 @@ public final class ServiceCommands implements FeatureCommands {
             change.add("update", SystemChange.entry("service", name.get())).put("name", name.get());
             return change.call();
         });
+    }
+
+    private static Syntax test() {
+        var test = new Syntax("test");
+        test.describe("Runs a service's template against the files in its folder tests; needs no server.\n"
+                + "The exit code is 1 if a test fails, and 2 if a file is wrong.");
+        var folder = test.argument("FOLDER", "with the YANG files, template.yaml and tests/*.yaml");
+        var others = test.repeatedOption(
+                "--with FOLDER", "a further model (YANG files and model.json), or a further service");
+        var prints = test.flag("--print", "prints each test's actual output as its 'expect', in place of comparing");
+        test.executes(() -> {
+            var arguments =
+                    Stream.concat(Stream.of(prints.get() ? "print" : "compare", folder.get()), others.get().stream());
+            return new Program("dev.trimtab.app.ServiceTestMain").run(arguments.toList());
+        });
+        return test;
     }
 }

@@ -39,8 +39,8 @@ public final class SimCommands implements FeatureCommands {
         sims.printsJson(
                 api -> read(api, site, card.get()),
                 found -> card.get().isEmpty() ? table(found) : Outline.lines(found));
-        sims.verb(new SimsImportCommand(sims.terminal()));
-        sims.verb(new SimsEraseCommand(sims.terminal()));
+        SimsImportCommand.addTo(sims);
+        SimsEraseCommand.addTo(sims);
     }
 
     /** @param card empty for all */

@@ -3,96 +3,57 @@ package dev.trimtab.cli.feature.sims;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
-import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
-import dev.trimtab.client.ApiClient;
-import dev.trimtab.client.ApiRequest;
+import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.sims.SimsApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code sims import}. */
-@Command(
-        name = "import",
-        description =
-                "Stores the cards of a file with their keys, in one transaction. It reads CSV, XLSX, batches with var_Out,"
-                        + " srsRAN's user_db.csv and subscribers of Open5GS.",
-        footer = {"", "Example: trimtab sims import -t acme --site berlin --group cameras --dry-run vendor.csv"})
-final class SimsImportCommand implements Callable<Integer> {
-
+final class SimsImportCommand {
     /** As the server's. */
     private static final int BYTES_MAX = 32 << 20;
 
-    private final Terminal terminal;
+    private SimsImportCommand() {}
 
-    @Mixin
-    private final ServerOptions server;
-
-    @Mixin
-    private final SiteOptions site = new SiteOptions();
-
-    @Parameters(index = "0", paramLabel = "FILE", description = "the file, or - for standard input")
-    private Path file = Path.of("-");
-
-    @Option(names = "--devices", description = "makes a device for each card that has none")
-    private boolean devices;
-
-    @Option(
-            names = "--group",
-            paramLabel = "GROUP",
-            description = "makes the devices, and puts them into this device group")
-    private @Nullable String group;
-
-    @Option(
-            names = "--status",
-            paramLabel = "STATUS",
-            description = "in-stock or active: for new cards, and for those in stock")
-    private @Nullable String status;
-
-    @Option(
-            names = "--op-file",
-            paramLabel = "FILE",
-            description = "a file with the operator's code OP, for cards that come without OPc; - for standard input")
-    private @Nullable Path op;
-
-    @Mixin
-    private final ChangeOptions options = new ChangeOptions();
-
-    @Mixin
-    private final ChangeOutput output;
-
-    SimsImportCommand(Terminal terminal) {
-        this.terminal = terminal;
-        server = new ServerOptions(terminal);
-        output = new ChangeOutput(terminal, answer -> ImportText.lines(answer, options.dryRun()));
+    static void addTo(Declaration sims) {
+        Declaration verb = sims.verb(
+                "import",
+                "Stores the cards of a file with their keys, in one transaction. It reads CSV, XLSX, batches with var_Out,"
+                        + " srsRAN's user_db.csv and subscribers of Open5GS.",
+                "Example: trimtab sims import -t acme --site berlin --group cameras --dry-run vendor.csv");
+        Terminal terminal = verb.terminal();
+        var site = verb.options(new SiteOptions());
+        var file = verb.argument("FILE", "the file, or - for standard input", Path.class);
+        var devices = verb.flag("--devices", "makes a device for each card that has none");
+        var group =
+                verb.optionOf("--group GROUP", "makes the devices, and puts them into this device group", String.class);
+        var status = verb.optionOf(
+                "--status STATUS", "in-stock or active: for new cards, and for those in stock", String.class);
+        var op = verb.optionOf(
+                "--op-file FILE",
+                "a file with the operator's code OP, for cards that come without OPc; - for standard input",
+                Path.class);
+        var options = verb.options(new ChangeOptions());
+        var output = verb.options(new ChangeOutput(terminal, answer -> ImportText.lines(answer, options.dryRun())));
+        verb.runs(api -> {
+            var call = Call.of(SimsApi.IMPORT_SIM_CARDS, site.target())
+                    .query("site", site.name())
+                    .query("devices", devices.get())
+                    .query("group", group.get().orElse(null))
+                    .query("status", status.get().orElse(null))
+                    .longerBy(Duration.ofMinutes(5));
+            if (op.get().isPresent()) {
+                call = call.header("Trimtab-Sim-Op", op(terminal, op.get().get(), file.get()));
+            }
+            return output.make(api, call.request().file(terminal.bytes(file.get(), BYTES_MAX)), options);
+        });
     }
 
-    @Override
-    public Integer call() throws IOException {
-        ApiRequest request = Call.of(SimsApi.IMPORT_SIM_CARDS, site.target())
-                .query("site", site.name())
-                .query("devices", devices)
-                .query("group", group)
-                .query("status", status)
-                .longerBy(Duration.ofMinutes(5))
-                .request();
-        request = op == null ? request : request.header("Trimtab-Sim-Op", op(op));
-        request = request.file(terminal.bytes(file, BYTES_MAX));
-        try (ApiClient api = server.connect()) {
-            return output.make(api, request, options);
-        }
-    }
-
-    private String op(Path from) throws IOException {
-        if (from.equals(file)) {
+    private static String op(Terminal terminal, Path from, Path cards) throws IOException {
+        if (from.equals(cards)) {
             throw new WrongInputException("the OP and the cards cannot both come from " + from);
         }
         String code = terminal.text(from).replaceAll("\\s", "");

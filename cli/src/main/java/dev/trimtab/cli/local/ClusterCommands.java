@@ -1,0 +1,127 @@
+package dev.trimtab.cli.local;
+
+import dev.trimtab.cli.grammar.Syntax;
+import dev.trimtab.client.WrongInputException;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** {@code cluster}: the commands that go to one node's cluster port, with the cluster's certificate in place of a login. */
+final class ClusterCommands {
+    private static final int WAIT_MAX = 86_400;
+
+    private ClusterCommands() {}
+
+    static Syntax cluster() {
+        var cluster = new Syntax("cluster");
+        cluster.describe("Creates a cluster of three or five nodes, changes it, and shows how it is.\n"
+                + "It needs a node's settings, and no login; see docs/cluster.md.");
+        cluster.spec().usageMessage().synopsisSubcommandLabel("COMMAND");
+        issue(
+                verb(
+                        cluster,
+                        "issue",
+                        "Writes one file for each node, for its setting cluster-file: address, certificate, key and the data key.\n"
+                                + "For a new cluster it makes the CA, and the data key if there is none. It overwrites nothing."));
+
+        Syntax newCa = verb(cluster, "new-ca", "Makes a CA that is to replace the cluster's. It overwrites nothing.");
+        var file = newCa.argument("FILE", "for its certificate and key");
+        newCa.executes(() -> Program.SERVER.run(List.of("cluster", "new-ca", "", "", file.get())));
+
+        Syntax init = verb(
+                cluster,
+                "init",
+                "Creates a cluster. The node becomes its first member, with all the data that it has.");
+        send(init, 60, () -> init.flag("--if-missing", "succeeds also if the cluster exists already"));
+        Syntax join = verb(
+                cluster,
+                "join",
+                "Adds the node, whose data folder is empty, to a cluster. Returns when it has caught up.");
+        send(join, 60, () -> join.argument("HOST:PORT", "any member of the cluster"));
+        Syntax status = verb(
+                cluster,
+                "status",
+                "Shows the members and how many may fail, also without a leader. The exit code is then 1.");
+        send(status, 0, () -> format(status));
+        Syntax remove = verb(cluster, "remove", "Removes a member, unless the others would have no majority.");
+        send(remove, 0, () -> remove.argument("MEMBER", "its name, with or without the suffix, or its address"));
+        Syntax transfer = verb(cluster, "transfer-leader", "Makes another member the leader.");
+        send(transfer, 0, () -> transfer.optionalArgument("MEMBER", "default: any that is ready", ""));
+        Syntax recover = verb(
+                cluster,
+                "recover",
+                "Makes the node the only member of a new cluster, after the majority is lost for good.\n"
+                        + "Changes that only the lost members had are gone. Those members must never start again with their data.");
+        send(recover, 0, () -> confirmation(recover));
+        return cluster;
+    }
+
+    private static Syntax verb(Syntax cluster, String name, String description) {
+        var verb = new Syntax(name);
+        verb.describe(description);
+        cluster.verb(verb);
+        return verb;
+    }
+
+    private static void issue(Syntax issue) {
+        var settings = issue.options(new SettingsOption());
+        var nodes = issue.arguments("HOST[:PORT]", "1..*", "where the other nodes reach each one", String.class);
+        var ca = issue.option("--ca FILE", "the CA's certificate and key; default: cluster-ca.pem", "cluster-ca.pem");
+        var trusted = issue.option("--trust FILE", "a second CA that the nodes trust, while the CA is changed");
+        var folder = issue.option("--into FOLDER", "for the files; default: the current one");
+        var days = issue.option("--days DAYS", "how long the certificates are valid, 1 to 3650; default: 730", 730);
+        issue.executes(() -> {
+            var first = Stream.of(
+                    "cluster",
+                    "issue",
+                    ca.get(),
+                    trusted.get(),
+                    folder.get(),
+                    days.get().toString());
+            return settings.run(Stream.concat(first, nodes.get().stream()).toArray(String[]::new));
+        });
+    }
+
+    /**
+     * Declares a verb that is sent to a node with one argument.
+     *
+     * @param own declares that argument, which the help has after the options of the node
+     */
+    private static void send(Syntax verb, int waitByDefault, Supplier<Supplier<?>> own) {
+        var settings = verb.options(new SettingsOption());
+        var node = verb.option("--node HOST:PORT", "the node to ask; default: the setting cluster-address");
+        var wait = verb.option(
+                "--wait SECONDS",
+                "retries so long while the node cannot be reached; default: 60 for init and join, else 0",
+                waitByDefault);
+        Supplier<?> argument = own.get();
+        verb.executes(() -> {
+            String value = String.valueOf(argument.get());
+            if (wait.get() < 0 || wait.get() > WAIT_MAX) {
+                throw new WrongInputException("--wait is " + wait.get() + "; it must be 0 to " + WAIT_MAX);
+            }
+            return settings.run(
+                    "cluster", verb.spec().name(), node.get(), wait.get().toString(), value);
+        });
+    }
+
+    private static Supplier<String> format(Syntax status) {
+        var format = status.option("-o, --output FORMAT", "text or json; default: text", "text");
+        return () -> {
+            if (!List.of("text", "json").contains(format.get())) {
+                throw new WrongInputException("--output is '" + format.get() + "'; it must be text or json");
+            }
+            return format.get();
+        };
+    }
+
+    private static Supplier<String> confirmation(Syntax recover) {
+        var isConfirmed = recover.requiredFlag("--others-are-lost", "confirms that they will not return");
+        return () -> {
+            if (!isConfirmed.get()) {
+                throw new WrongInputException("recover needs --others-are-lost");
+            }
+            return "";
+        };
+    }
+}
