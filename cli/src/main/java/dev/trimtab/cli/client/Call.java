@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Call<B, A>(Endpoint<B, A> endpoint, ApiRequest request) {
 
-    /** @param values for the parameters of the endpoint's path, in their order */
+    /** A request with these values for the parameters of the endpoint's path, in their order. */
     public static <B, A> Call<B, A> of(Endpoint<B, A> endpoint, Object... values) {
         return new Call<>(endpoint, new ApiRequest(endpoint.method(), endpoint.url(values)));
     }
