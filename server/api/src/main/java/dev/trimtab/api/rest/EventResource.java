@@ -21,24 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What happens, as server-sent events: {@code /api/v1/events}. */
-final class EventResource {
+record EventResource(Events events, Workflows workflows, SessionResource session, EventJson json, Duration heartbeat) {
     private static final Logger log = LoggerFactory.getLogger(EventResource.class);
     /** How soon the end of a token or of a client is noticed. */
     private static final Duration LOOK = Duration.ofSeconds(1);
-
-    private final Events events;
-    private final Workflows workflows;
-    private final SessionResource session;
-    private final EventJson json;
-    private final Duration heartbeat;
-
-    EventResource(Events events, Workflows workflows, SessionResource session, EventJson json, Duration heartbeat) {
-        this.events = events;
-        this.workflows = workflows;
-        this.session = session;
-        this.json = json;
-        this.heartbeat = heartbeat;
-    }
 
     /** Answers until the client leaves or may see nothing any more. */
     void get(Context ctx, Principal principal) {

@@ -36,32 +36,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** GET and HEAD of the resources of models. */
-public final class ModelReads {
+public record ModelReads(
+        Configurations configurations,
+        ListPages pages,
+        NodeUrls urls,
+        Fingerprints fingerprints,
+        Ownership ownership,
+        Dialect dialect) {
     private static final Set<String> PARAMETERS = Set.of("depth", "content", "defaults", "fields");
     private static final int DEPTH_MAX = 65_535;
     private static final byte[] NO_ENTRIES = "[]".getBytes(StandardCharsets.US_ASCII);
-
-    private final Configurations configurations;
-    private final ListPages pages;
-    private final NodeUrls urls;
-    private final Fingerprints fingerprints;
-    private final Ownership ownership;
-    private final Dialect dialect;
-
-    public ModelReads(
-            Configurations configurations,
-            ListPages pages,
-            NodeUrls urls,
-            Fingerprints fingerprints,
-            Ownership ownership,
-            Dialect dialect) {
-        this.ownership = ownership;
-        this.dialect = dialect;
-        this.fingerprints = fingerprints;
-        this.configurations = configurations;
-        this.pages = pages;
-        this.urls = urls;
-    }
 
     public void get(Context ctx, Principal principal) {
         Query query = urls.query(ctx, Configurations.OF_ONE, PARAMETERS, ListPages.PARAMETERS);

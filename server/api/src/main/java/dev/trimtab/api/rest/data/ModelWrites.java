@@ -32,31 +32,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** PUT, POST, PATCH and DELETE of the resources of models: each becomes the operations of one command. */
-public final class ModelWrites {
+public record ModelWrites(
+        Configurations configurations,
+        NodeUrls urls,
+        Conditions conditions,
+        Changes changes,
+        RestSettings settings,
+        Dialect dialect) {
     private static final String ANYTHING = "*";
     private static final Set<String> PATCH_PARAMETERS = WriteOptions.parametersAnd("create");
-
-    private final Configurations configurations;
-    private final NodeUrls urls;
-    private final Conditions conditions;
-    private final Changes changes;
-    private final RestSettings settings;
-    private final Dialect dialect;
-
-    public ModelWrites(
-            Configurations configurations,
-            NodeUrls urls,
-            Conditions conditions,
-            Changes changes,
-            RestSettings settings,
-            Dialect dialect) {
-        this.dialect = dialect;
-        this.configurations = configurations;
-        this.urls = urls;
-        this.conditions = conditions;
-        this.changes = changes;
-        this.settings = settings;
-    }
 
     /** Makes the node what the body says; with {@code If-None-Match: *} only if it does not exist. */
     public void put(Context ctx, Principal principal) {

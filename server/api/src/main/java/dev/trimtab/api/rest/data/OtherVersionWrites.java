@@ -18,17 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Commits changes that are written for other versions of their targets' models. Source: ADR 74. */
-public final class OtherVersionWrites {
+public record OtherVersionWrites(Configurations configurations, Changes changes) {
     /** A translation is for one revision. If another change comes between, it is made again. */
     private static final int ATTEMPTS_MAX = 10;
-
-    private final Configurations configurations;
-    private final Changes changes;
-
-    public OtherVersionWrites(Configurations configurations, Changes changes) {
-        this.configurations = configurations;
-        this.changes = changes;
-    }
 
     /** Commits a request whose operations on some targets are written for other {@code versions}. */
     public CommitResult commit(Changes.Request request, Map<TargetId, ModelId> versions) {
