@@ -175,11 +175,12 @@ final class Services implements AutoCloseable {
     /** Models come first, and values in their canonical form: backends and workflows must see both. */
     private void startControllers(Southbound southbound, Host node) throws IOException {
         Consumer<String> say = node.say();
-        TransactionService transactions = platform.transactions();
+        TransactionService transactions = platform.kernel().transactions();
         supervise(PluginFolder.open(
                 config.plugins(),
                 config.data(),
-                new PluginFolder.Services(platform.models(), standby.plugins(), adapters, transactions, report)));
+                new PluginFolder.Services(
+                        platform.kernel().models(), standby.plugins(), adapters, transactions, report)));
         Canonicalization.ofLoading(transactions, targets, say).ifPresent(this::supervise);
         Canonicalization.run(transactions, targets, say);
         supervise(transactions.confirmedCommits().timer());
@@ -192,7 +193,8 @@ final class Services implements AutoCloseable {
         parts.keep(platform.workflows())
                 .start(standby.supervisor(), config.data().resolve("workflows"));
         config.backups()
-                .ifPresent(schedule -> supervise(new ScheduledBackups(schedule, platform.backups(), targets, clock)));
+                .ifPresent(schedule ->
+                        supervise(new ScheduledBackups(schedule, platform.base().backups(), targets, clock)));
         parts.keep(features.start());
     }
 

@@ -28,7 +28,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
 
     /** Their checks, functions and metrics are in force on return. */
     public Features(Infrastructure base, List<Function<Platform, Feature>> makers) {
-        this.platform = new Platform(base, this);
+        this.platform = Platform.of(base, this);
         try {
             makers.forEach(maker -> add(parts.keep(maker.apply(platform))));
             var checks = new ArrayList<>(List.of(
@@ -37,14 +37,16 @@ public final class Features implements FeaturePorts, AutoCloseable {
             checks.addAll(gather(Feature::checks));
             var stops = new ArrayList<>(List.of(Workflow.DISABLED));
             stops.addAll(gather(Feature::stops));
-            platform.transactions()
+            platform.kernel()
+                    .transactions()
                     .extend(new CommitPorts(
                             checks,
                             stops,
                             atMostOne(Feature::renderer),
                             Optional.empty(),
                             gather(Feature::commitObservers)));
-            all.forEach(feature -> parts.keep(platform.instruments().metrics().add(feature::metrics)::run));
+            all.forEach(feature ->
+                    parts.keep(platform.base().instruments().metrics().add(feature::metrics)::run));
         } catch (RuntimeException e) {
             parts.close();
             throw e;
@@ -54,7 +56,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
     private void add(Feature feature) {
         all.add(feature);
         owners.addAll(feature.owners());
-        feature.workflows(platform.library());
+        feature.workflows(platform.base().library());
         feature.actions(platform.actions().actions());
     }
 
@@ -99,7 +101,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
     public AutoCloseable start() {
         var running = new CloseStack();
         gather(Feature::controllers)
-                .forEach(controller -> running.keep(platform.supervisor().start(controller)));
+                .forEach(controller -> running.keep(platform.base().supervisor().start(controller)));
         return running;
     }
 

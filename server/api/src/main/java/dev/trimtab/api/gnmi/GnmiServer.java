@@ -85,7 +85,7 @@ public final class GnmiServer implements AutoCloseable {
         return guarded(
                 Stream.of(new GnmiService(services, settings, Clock.systemUTC()), admin(core)),
                 services,
-                core.identities().authenticator()::authenticate);
+                core.base().identities().authenticator()::authenticate);
     }
 
     /**
@@ -98,7 +98,7 @@ public final class GnmiServer implements AutoCloseable {
         var server = new GnmiServer(
                 settings,
                 GnmiServices.of(core),
-                core.identities().authenticator()::authenticate,
+                core.base().identities().authenticator()::authenticate,
                 Clock.systemUTC(),
                 admin(core));
         server.start();
@@ -145,6 +145,6 @@ public final class GnmiServer implements AutoCloseable {
     }
 
     private static AdminService admin(Platform core) {
-        return new AdminService(core.kernel(), core.identities(), core.history(), core.picks());
+        return new AdminService(core.kernel(), core.base().identities(), core.history(), core.picks());
     }
 }

@@ -24,14 +24,14 @@ record GnmiServices(
         Instruments instruments) {
     static GnmiServices of(Platform core) {
         return new GnmiServices(
-                core.models(),
-                core.reads(),
+                core.kernel().models(),
+                core.kernel().reads(),
                 core.ownership(),
                 core.past(),
-                core.transactions(),
-                core.backends(),
-                core.memory(),
-                core.supervisor(),
-                core.instruments());
+                core.kernel().transactions(),
+                core.base().backends(),
+                core.base().memory(),
+                core.base().supervisor(),
+                core.base().instruments());
     }
 }

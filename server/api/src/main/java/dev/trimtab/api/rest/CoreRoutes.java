@@ -127,9 +127,10 @@ final class CoreRoutes {
     }
 
     private void accounts() {
-        People people = services.identities().people();
+        People people = services.base().identities().people();
         var accounts = new AccountResource(services.kernel(), people, services.changeSets(), services.changeRequests());
-        routes.answer(IdentityApi.GET_RIGHTS, new RightsResource(services.authorizer(), people)::get);
+        routes.answer(
+                IdentityApi.GET_RIGHTS, new RightsResource(services.kernel().authorizer(), people)::get);
         routes.answer(IdentityApi.LIST_USERS, accounts::users);
         routes.answer(IdentityApi.ADD_USER, accounts::addUser);
         routes.answer(IdentityApi.GET_USER, accounts::user);
@@ -143,11 +144,12 @@ final class CoreRoutes {
         routes.handle(IdentityApi.REMOVE_SERVICE_ACCOUNT, call -> accounts.remove(call, People.Kind.SERVICE));
         routes.answer(IdentityApi.CREATE_TOKEN, accounts::createToken);
         routes.handle(IdentityApi.REVOKE_TOKEN, accounts::revokeToken);
-        routes.answerJson(IdentityApi.LIST_AUDIT_EVENTS, new AuditResource(services.audit())::list);
+        routes.answerJson(
+                IdentityApi.LIST_AUDIT_EVENTS, new AuditResource(services.base().audit())::list);
     }
 
     private void targets() {
-        var targets = new TargetResource(api.configurations(), services.reads());
+        var targets = new TargetResource(api.configurations(), services.kernel().reads());
         ModelWrites entries = api.writes(NodeUrls.OF_TARGETS);
         routes.answer(TargetsApi.LIST_TARGETS, targets::list);
         routes.delegate(TargetsApi.ADD_TARGET, entries::post);
@@ -162,7 +164,10 @@ final class CoreRoutes {
     }
 
     private void backends() {
-        routes.answer(TargetsApi.GET_ACCOUNTING, new AccountingResource(services.reads(), services.backends())::get);
+        routes.answer(
+                TargetsApi.GET_ACCOUNTING,
+                new AccountingResource(
+                        services.kernel().reads(), services.base().backends())::get);
         var drift = new DriftResource(services.backendService(), changes);
         routes.answer(TargetsApi.GET_DRIFT, drift::get);
         routes.answer(TargetsApi.CORRECT_DRIFT, drift::correct);
@@ -180,7 +185,7 @@ final class CoreRoutes {
         routes.answer(TargetsApi.LIST_REFERENCES, find::references);
         routes.answer(TargetsApi.SEARCH, find::search);
         var picks = new PickResource(api.configurations(), services.picks());
-        var forms = new FormResource(services.changeSets(), services.transactions(), picks);
+        var forms = new FormResource(services.changeSets(), services.kernel().transactions(), picks);
         routes.answer(TargetsApi.GET_PICK_LIST, picks::get);
         routes.answer(TargetsApi.GET_PICK_LIST_AFTER, forms::pickList);
         routes.answer(TargetsApi.CHECK_CONDITIONS, forms::conditions);
@@ -193,13 +198,15 @@ final class CoreRoutes {
         routes.handle(TransactionsApi.COMMIT_TRANSACTION, new TransactionWrites(changes, services.changeSets())::post);
         routes.answer(TransactionsApi.GET_TRANSACTION, transactions::get);
         routes.handle(TransactionsApi.ROLL_BACK_TRANSACTION, transactions::rollBack);
-        var commits = new PendingCommitResource(services.transactions().confirmedCommits(), changes);
+        var commits = new PendingCommitResource(services.kernel().transactions().confirmedCommits(), changes);
         routes.answer(TransactionsApi.LIST_PENDING_COMMITS, commits::list);
         routes.handle(TransactionsApi.CONFIRM_COMMIT, commits::confirm);
         routes.handle(TransactionsApi.CANCEL_COMMIT, commits::cancel);
         routes.answer(TransactionsApi.EXTEND_COMMIT, commits::extend);
-        routes.handle(TransactionsApi.MIGRATE_TARGETS, new MigrationResource(services.reads(), changes)::post);
-        var past = new PastResource(services.past(), services.reads());
+        routes.handle(
+                TransactionsApi.MIGRATE_TARGETS,
+                new MigrationResource(services.kernel().reads(), changes)::post);
+        var past = new PastResource(services.past(), services.kernel().reads());
         routes.answer(TransactionsApi.GET_DIFFERENCE, past::difference);
         routes.handle(TransactionsApi.GET_BLAME, past::blame);
         var events = new EventResource(
@@ -223,7 +230,8 @@ final class CoreRoutes {
         routes.answer(ReviewsApi.REMOVE_OPERATION, sets::remove);
         routes.answer(ReviewsApi.REVIEW_CHANGE_SET, sets::review);
         routes.handle(ReviewsApi.COMMIT_CHANGE_SET, call -> sets.commit(call, call.param("id"), ""));
-        var warnings = new ApproverWarnings(services.identities().people(), services.authorizer());
+        var warnings = new ApproverWarnings(
+                services.base().identities().people(), services.kernel().authorizer());
         var requests = new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, false);
         routes.answer(ReviewsApi.LIST_CHANGE_REQUESTS, call -> new ChangeRequestsDto(requests.list(call)));
         routes.answer(ReviewsApi.CREATE_CHANGE_REQUEST, requests::request);
@@ -258,8 +266,11 @@ final class CoreRoutes {
     }
 
     private void models() {
-        var models = new ModelResource(services.models(), services.reads(), new Hints(services.reads()));
-        var entries = new ModelEntryResource(services.models(), changes);
+        var models = new ModelResource(
+                services.kernel().models(),
+                services.kernel().reads(),
+                new Hints(services.kernel().reads()));
+        var entries = new ModelEntryResource(services.kernel().models(), changes);
         routes.answer(ModelsApi.LIST_MODELS, models::list);
         routes.answer(ModelsApi.GET_MODEL, models::get);
         routes.handle(ModelsApi.ADD_MODEL, entries::put);
@@ -272,15 +283,19 @@ final class CoreRoutes {
     }
 
     private void server() {
-        Supervisor supervisor = services.supervisor();
+        Supervisor supervisor = services.base().supervisor();
         var server = new ServerResource(
-                supervisor, services.authorizer(), services.cluster(), services.models(), services.adapters());
+                supervisor,
+                services.kernel().authorizer(),
+                services.base().cluster(),
+                services.kernel().models(),
+                services.base().adapters());
         routes.answer(ServerApi.GET_HEALTH, call -> server.health(call, supervisor.health()));
         routes.answer(ServerApi.GET_READY, call -> server.health(call, supervisor.isReady() ? Health.UP : Health.DOWN));
         routes.answer(ServerApi.GET_LIVE, call -> server.health(call, Health.UP));
         routes.answer(ServerApi.LIST_CONTROLLERS, server::controllers);
         routes.answerJson(ServerApi.GET_CLUSTER, server::cluster);
         routes.answer(ServerApi.GET_VERSION, _ -> server.version());
-        routes.handle(ServerApi.TAKE_BACKUP, new BackupResource(services.backups())::get);
+        routes.handle(ServerApi.TAKE_BACKUP, new BackupResource(services.base().backups())::get);
     }
 }

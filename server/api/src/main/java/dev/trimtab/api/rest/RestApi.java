@@ -50,14 +50,15 @@ public final class RestApi {
         this.settings = settings;
         this.routes = routes;
         this.session = session;
-        this.json = new TransactionJson(platform.backends(), platform.past());
+        this.json = new TransactionJson(platform.base().backends(), platform.past());
         this.changes = new Changes(
-                platform.transactions(), platform.changeRequests(), platform.backendService(), json, settings);
+                platform.kernel().transactions(), platform.changeRequests(), platform.backendService(), json, settings);
         this.configurations = new Configurations(platform.kernel(), platform.past(), platform.changeSets());
-        this.documents = new ApiDocuments(platform.models(), document);
-        this.actions = new ActionResource(platform.actions(), platform.reads(), platform.targets());
-        this.pages = new ListPages(new ListService(platform.reads()));
-        this.fingerprints = new Fingerprints(platform.identities().keyedHash());
+        this.documents = new ApiDocuments(platform.kernel().models(), document);
+        this.actions = new ActionResource(
+                platform.actions(), platform.kernel().reads(), platform.kernel().targets());
+        this.pages = new ListPages(new ListService(platform.kernel().reads()));
+        this.fingerprints = new Fingerprints(platform.base().identities().keyedHash());
     }
 
     /** Sets the dialect of the handlers that {@link #nodes} makes from now on. */

@@ -108,9 +108,9 @@ public final class RestServer implements AutoCloseable {
         config.jetty.modifyServletContextHandler(
                 context -> context.getServletHandler().setDecodeAmbiguousURIs(true));
         config.jetty.modifyServletContextHandler(context -> context.addFilter(
-                new RequestObserver(services.instruments()), "/*", EnumSet.of(DispatcherType.REQUEST)));
+                new RequestObserver(services.base().instruments()), "/*", EnumSet.of(DispatcherType.REQUEST)));
         config.jetty.modifyServletContextHandler(context ->
-                context.addFilter(new BodyMemory(services.memory()), "/*", EnumSet.of(DispatcherType.REQUEST)));
+                context.addFilter(new BodyMemory(services.base().memory()), "/*", EnumSet.of(DispatcherType.REQUEST)));
         config.jetty.modifyServer(server -> server.setErrorHandler(new JettyProblems()));
         config.jetty.addConnector((server, http) ->
                 hasPort ? RestConnectors.forClients(server, http, settings, certificate) : new LocalConnector(server));
@@ -127,9 +127,15 @@ public final class RestServer implements AutoCloseable {
     private void routes(ResourceRoutes routes, Origins origins) {
         var rate = new RequestRate(settings.http().requestsPerSecond(), System::nanoTime);
         var provider = new ProviderResource(
-                services.signIns(), settings.http().url(), services.identities().authenticator());
+                services.base().signIns(),
+                settings.http().url(),
+                services.base().identities().authenticator());
         var session = new SessionResource(
-                services.identities(), origins, new RequestLimits(rate, services.memory()), provider, services.audit());
+                services.base().identities(),
+                origins,
+                new RequestLimits(rate, services.base().memory()),
+                provider,
+                services.base().audit());
         var document = new CommonApi();
         var api = new RestApi(services, settings, new Router(routes, session, document), session, document);
         var core = new CoreRoutes(api, services, session);

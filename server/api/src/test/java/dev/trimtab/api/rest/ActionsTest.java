@@ -133,6 +133,7 @@ class ActionsTest {
 
     private static void report(String json) {
         rest.platform
+                .kernel()
                 .targets()
                 .report(
                         new TargetId("works"),
@@ -338,7 +339,11 @@ class ActionsTest {
 
     private static ActionService service(Authorizer authorizer, Audit audit, Duration timeout) {
         return new ActionService(
-                rest.platform.reads(), authorizer, rest.platform.transactions().admission(), audit, timeout);
+                rest.platform.kernel().reads(),
+                authorizer,
+                rest.platform.kernel().transactions().admission(),
+                audit,
+                timeout);
     }
 
     private static Optional<Failure> failure(ActionService service, String path) {

@@ -99,7 +99,7 @@ final class HintsTest {
     @Test
     void hintsOfTheOtherModelsCouldBeConfiguredAndLeadToNodes() throws IOException {
         List<LoadedModel> models = List.of(
-                rest.platform.targets().require(TargetId.SYSTEM).model(),
+                rest.platform.kernel().targets().require(TargetId.SYSTEM).model(),
                 LoadedModel.load(new LifecyclePlugin().describe()),
                 LoadedModel.load(new ProvisioningPlugin().describe()));
         for (LoadedModel model : models) {

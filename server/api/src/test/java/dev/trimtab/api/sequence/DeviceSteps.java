@@ -128,7 +128,7 @@ final class DeviceSteps implements Steps {
     }
 
     private DataNode state(TargetId target) {
-        return DataNode.root(world.platform().targets().require(TargetId.SYSTEM), Content.STATE)
+        return DataNode.root(world.platform().kernel().targets().require(TargetId.SYSTEM), Content.STATE)
                 .at("system", "targets")
                 .entries("target", "name")
                 .getOrDefault(target.value(), DataNode.MISSING)

@@ -92,7 +92,7 @@ final class PeopleSteps implements Steps {
     }
 
     private ConfirmedCommits confirmedCommits() {
-        return world.platform().transactions().confirmedCommits();
+        return world.platform().kernel().transactions().confirmedCommits();
     }
 
     private List<PendingCommit> pending() {
@@ -113,9 +113,10 @@ final class PeopleSteps implements Steps {
 
     /** {@code undo N} undoes the N-th newest transaction; {@code undo-refused N} does so as if a backend had refused it. */
     private void undo(Step step, Source kind) {
-        long index = world.platform().store().lastIndex() + 1 - Long.parseLong(step.word(1));
+        long index = world.platform().kernel().store().lastIndex() + 1 - Long.parseLong(step.word(1));
         if (index > world.lastOfSetup()) {
             world.commit(world.platform()
+                    .kernel()
                     .transactions()
                     .rollbacks()
                     .undoing(new RollbackCommand(World.ANN, index, "", "", false, kind)));
@@ -152,7 +153,7 @@ final class PeopleSteps implements Steps {
                     "no lock outlives its deadline",
                     commit);
         }
-        for (ControllerStatus status : world.platform().supervisor().status()) {
+        for (ControllerStatus status : world.platform().base().supervisor().status()) {
             BrokenInvariant.unless(status.failures() == 0, "no controller fails", status);
         }
         boolean isStart = step.verb().equals("restart") || step.verb().equals("upgrade");

@@ -54,7 +54,7 @@ final class WorkflowSteps implements Steps {
                 Path.parse("/system/workflows/workflow[name=write][version=1.0.0]"),
                 Step.value(entry)));
         var write = new Command(World.ANN, List.of(new Operation.Update(step.target(), step.path(), step.value())));
-        if (world.platform().transactions().tryOut(write).objections().isEmpty()) {
+        if (world.platform().kernel().transactions().tryOut(write).objections().isEmpty()) {
             ObjectNode input = JsonNodeFactory.instance
                     .objectNode()
                     .put("target", step.word(1))
@@ -75,6 +75,7 @@ final class WorkflowSteps implements Steps {
     private void cancel(boolean undoes) {
         if (!waiting.isEmpty()
                 && world.platform()
+                        .kernel()
                         .transactions()
                         .confirmedCommits()
                         .all(World.ANN)

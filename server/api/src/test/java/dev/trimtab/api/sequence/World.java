@@ -138,7 +138,7 @@ public final class World implements AutoCloseable {
         for (int round = 0; last != store.lastIndex(); round++) {
             BrokenInvariant.unless(round < 10, "the server comes to rest", "transaction " + last);
             last = store.lastIndex();
-            platform().transactions().awaitLog();
+            platform().kernel().transactions().awaitLog();
             leader.tick();
             parts.forEach(Steps::settle);
         }
@@ -172,7 +172,7 @@ public final class World implements AutoCloseable {
     public void commit(Command command) {
         Command wanted = command.awaiting(confirmation);
         try {
-            platform().transactions().commit(wanted);
+            platform().kernel().transactions().commit(wanted);
         } catch (FailureException e) {
             if (e.failure() instanceof Failure.ApprovalRequired) {
                 String id = platform()
@@ -181,7 +181,7 @@ public final class World implements AutoCloseable {
                         .request(command)
                         .request()
                         .id();
-                requested.put(id, () -> platform().transactions().commit(wanted));
+                requested.put(id, () -> platform().kernel().transactions().commit(wanted));
             }
             throw e;
         }
@@ -217,12 +217,12 @@ public final class World implements AutoCloseable {
     }
 
     public List<TargetId> targetsWithDevices() {
-        return targets().stream().filter(platform().backends()::drives).toList();
+        return targets().stream().filter(platform().base().backends()::drives).toList();
     }
 
     /** Without {@code system}. */
     public List<TargetId> targets() {
-        return platform().targets().all().stream()
+        return platform().kernel().targets().all().stream()
                 .map(view -> view.snapshot().target())
                 .filter(target -> !target.equals(TargetId.SYSTEM))
                 .sorted()
@@ -230,7 +230,7 @@ public final class World implements AutoCloseable {
     }
 
     public TargetSnapshot snapshot(TargetId target) {
-        return platform().targets().require(target).snapshot();
+        return platform().kernel().targets().require(target).snapshot();
     }
 
     /** A container below {@code /system}. */
@@ -240,7 +240,7 @@ public final class World implements AutoCloseable {
     }
 
     public Claims claims(TargetSnapshot snapshot) {
-        return platform().transactions().claims().of(snapshot);
+        return platform().kernel().transactions().claims().of(snapshot);
     }
 
     /** The values that people own or share. */
@@ -252,7 +252,7 @@ public final class World implements AutoCloseable {
     }
 
     public LoadedModel model(TargetChange change) {
-        return platform().models().find(change.model()).orElseThrow().model();
+        return platform().kernel().models().find(change.model()).orElseThrow().model();
     }
 
     public Platform platform() {

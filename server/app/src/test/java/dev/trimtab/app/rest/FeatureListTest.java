@@ -34,7 +34,7 @@ class FeatureListTest {
             assertThat(rest.get("/probe/v1.0.x/probe/things").header("Trimtab-Authority"))
                     .isEqualTo("trimtab");
             assertThat(rest.get("/api/v1/workflows").status()).isEqualTo(200);
-            assertThat(rest.platform.instruments().metrics().scrape()).isNotEmpty();
+            assertThat(rest.platform.base().instruments().metrics().scrape()).isNotEmpty();
         }
     }
 

@@ -19,7 +19,7 @@ class ServerCredentialsTest {
     @Test
     void anAnswerKeepsItsFilesTogetherAndAFolderTakesThePlaceOfAll(@TempDir Path folder) throws IOException {
         try (RestFixture rest = AllFeatures.rest(folder)) {
-            var source = new ServerCredentials(folder, rest.platform.targets());
+            var source = new ServerCredentials(folder, rest.platform.kernel().targets());
             assertThatThrownBy(() -> source.named("lab")).hasMessageContaining("none of that name are stored");
             rest.put(LAB, "{\"ca.crt\": \"one\", \"token\": \"first\"}");
             Credentials first = source.named("lab");

@@ -90,12 +90,12 @@ class AlarmsApiTest {
                 List.of(
                         p -> new AlarmsFeature(
                                 p.kernel(),
-                                p.logins(),
+                                p.base().logins(),
                                 p.changeRequests(),
                                 p.workflows(),
-                                p.backends(),
-                                p.supervisor(),
-                                p.cluster(),
+                                p.base().backends(),
+                                p.base().supervisor(),
+                                p.base().cluster(),
                                 p.features()::alarms,
                                 () -> disk,
                                 _ -> AdapterHost.access(AdapterAccess.NONE, CredentialSource.NONE)),
@@ -262,7 +262,7 @@ class AlarmsApiTest {
         String leaf = "/site[site-id=berlin]/upf[upf-id=a]/measured/dropped";
         rest.put("/aether/v2.1.x/acme/site/berlin", "{'upf': [{'upf-id': 'a', 'address': 'a.example', 'port': 1}]}");
         Consumer<Edit> report =
-                edit -> rest.platform.targets().report(new TargetId("acme"), List.of(edit), Instant.now());
+                edit -> rest.platform.kernel().targets().report(new TargetId("acme"), List.of(edit), Instant.now());
         String rule = "{'model': 'aether', 'path': '/site/upf/measured/dropped', ";
         rest.put(
                 SYSTEM + "/alarms/rule/drops",
@@ -311,7 +311,7 @@ class AlarmsApiTest {
         disk = new ServerAlarms.Disk(100, 50);
 
         rest.patch(SYSTEM + "/targets/target/probe", "{'quota': 1}");
-        for (int i = 0; rest.platform.targets().bytes(new TargetId("probe")) < 900_000; i++) {
+        for (int i = 0; rest.platform.kernel().targets().bytes(new TargetId("probe")) < 900_000; i++) {
             assertThat(rest.put("/probe/v1.0.x/probe/things/thing/t" + i, "{'tag': ['" + "x".repeat(30_000) + "']}")
                             .status())
                     .isBetween(200, 204);
@@ -346,6 +346,7 @@ class AlarmsApiTest {
         rest.put(SYSTEM + "/targets/target/acme/connection", "{'address': 'device.example'}");
         rest.put(SYSTEM + "/targets/target/probe/connection", "{'address': 'device.example'}");
         BiConsumer<String, String> report = (target, state) -> rest.platform
+                .kernel()
                 .targets()
                 .report(
                         TargetId.SYSTEM,
@@ -373,7 +374,7 @@ class AlarmsApiTest {
                 return false;
             }
         };
-        var source = new BackendAlarms(rest.platform.targets(), InstantSource.system(), Instant.MIN);
+        var source = new BackendAlarms(rest.platform.kernel().targets(), InstantSource.system(), Instant.MIN);
 
         report.accept("acme", doubt + "'system': [{'name': 'ws://cell.example', 'status': 'not-verified'}]}");
         report.accept("probe", doubt + "'last-error': '" + StateReport.CANNOT_BE_READ + "UNIMPLEMENTED'}");

@@ -171,7 +171,7 @@ public final class GitSteps implements Steps {
                 !claims.overridden().contains(node) && !claims.outdated().contains(node);
         Map<NodeKey, String> own = Maps.filterKeys(Values.of(world.snapshot(target)), isMet::test);
         Map<NodeKey, String> recovered = Maps.filterKeys(
-                Values.of(second.platform().targets().require(target).snapshot()), isMet::test);
+                Values.of(second.platform().kernel().targets().require(target).snapshot()), isMet::test);
         BrokenInvariant.unless(
                 own.equals(recovered), "a recovery gives the same values", Maps.difference(own, recovered));
     }

@@ -22,6 +22,7 @@ public final class LoopSteps implements Steps {
                             "set system /system/loops/loop[name=tuner] {target: [%s], hold: 0, rule: [{name: leaf, path: %s}]}"
                                     .formatted(step.word(1), leaves)));
                     world.platform()
+                            .kernel()
                             .transactions()
                             .commit(new Command(
                                     LOOP, List.of(new Operation.Replace(step.target(), step.path(), step.value()))));

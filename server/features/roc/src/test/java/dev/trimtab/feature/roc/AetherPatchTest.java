@@ -21,7 +21,8 @@ final class AetherPatchTest {
     void start(@TempDir Path folder) {
         rest = new RestFixture(
                 folder,
-                List.of(p -> new RocFeature(p.kernel(), p.picks(), p.history(), p.backends(), p.backendService())));
+                List.of(p -> new RocFeature(
+                        p.kernel(), p.picks(), p.history(), p.base().backends(), p.backendService())));
         rest.put("/system/v1.0.x/system/system/targets/target/other", "{'model': 'aether', 'version': '2.1.0'}");
     }
 

@@ -115,6 +115,7 @@ public final class ServiceSteps implements Steps {
         world.settle();
         List<Map<NodeKey, String>> before = everything();
         world.platform()
+                .kernel()
                 .transactions()
                 .commit(new Command(
                         World.ANN, List.of(new Operation.Create(step.target(), step.path(), step.value()))));
@@ -193,6 +194,7 @@ public final class ServiceSteps implements Steps {
     /** A preview knows no locks and no approvals. */
     private void checkDeletion(RenderInput instance) {
         Preview preview = world.platform()
+                .kernel()
                 .transactions()
                 .previews()
                 .preview(new Command(World.ANN, List.of(new Operation.Delete(instance.target(), instance.path()))));

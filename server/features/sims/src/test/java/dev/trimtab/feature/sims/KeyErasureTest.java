@@ -95,7 +95,7 @@ final class KeyErasureTest extends SimsFixture {
     void undoThatWasReadBeforeTheErasureIsNotCommittedAfterIt() {
         ok(rest.delete(CARD));
         var admin = new Principal("admin", Set.of(Account.ADMINISTRATOR), "test");
-        TransactionService transactions = rest.platform.transactions();
+        TransactionService transactions = rest.platform.kernel().transactions();
         Command undo =
                 transactions.rollbacks().undoing(new RollbackCommand(admin, rest.store.lastIndex(), "", "", false));
 

@@ -66,7 +66,7 @@ public final class SimSteps implements Steps {
             world.device(target).takePayloads().forEach(payload -> requireErased("a request to " + target, payload));
         }
         if (!erased.isEmpty()) {
-            ConfigStore store = world.platform().store();
+            ConfigStore store = world.platform().kernel().store();
             world.targets()
                     .forEach(target -> requireErased(
                             "target " + target,

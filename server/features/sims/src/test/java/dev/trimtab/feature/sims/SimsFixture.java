@@ -62,7 +62,7 @@ abstract class SimsFixture {
     /** What the server holds, secrets included. */
     String configuration() {
         TargetSnapshot acme =
-                rest.platform.targets().require(new TargetId("acme")).snapshot();
+                rest.platform.kernel().targets().require(new TargetId("acme")).snapshot();
         return JsonWriter.text(acme.model().root(), acme.root());
     }
 }

@@ -63,7 +63,10 @@ class AlarmListTest {
     @BeforeEach
     void lead() {
         list = new AlarmList(
-                store, new AlarmTree(rest.platform.targets(), () -> now), List.of(TYPE), () -> List.copyOf(shelves));
+                store,
+                new AlarmTree(rest.platform.kernel().targets(), () -> now),
+                List.of(TYPE),
+                () -> List.copyOf(shelves));
         debounce = new Debounce();
     }
 
@@ -271,7 +274,7 @@ class AlarmListTest {
                     }
                 },
                 list,
-                rest.platform.targets());
+                rest.platform.kernel().targets());
         assertThat(runner.unchecked()).contains("The check of lamps has not run yet.");
         runner.check();
         assertThat(runner.unchecked()).isEmpty();
