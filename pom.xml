@@ -482,56 +482,6 @@
       </dependency>
       <dependency>
         <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-approvals</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-services</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-loops</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-gitops</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-telemetry</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-rollouts</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-ci</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-alarms</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-roc</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
-        <artifactId>trimtab-feature-sims</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-app</artifactId>
         <version>${project.version}</version>
       </dependency>

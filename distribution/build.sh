@@ -11,7 +11,7 @@ stale() {
     [ -e "$mark" ] || return 0
     [ -n "$(cd "$home" && find "$@" \( -name target -not -path "*/src/*" -o -name .git -o -name .tools -o -name node_modules -o -path ./data -o -path ./docs \) -prune -o \
         \( -path '*/src/*' -o -name pom.xml -o -name package-lock.json -o -path './yang/*' -o -path './workflow/library/*' -o -path './portal/public/*' \
-        -o -path './examples/*.ya*' -o -path './deploy/monitoring/*' \) -newer "$mark" -print -quit)" ]
+        -o -path './server/features/*/portal*' -o -path './examples/*.ya*' -o -path './deploy/monitoring/*' \) -newer "$mark" -print -quit)" ]
 }
 
 # Runs $@ while no other build runs: two would write the same files.

@@ -11,9 +11,9 @@ maven_plugin=com.github.eirslett:frontend-maven-plugin:1.15.1
 tools=$(cd .. && pwd)/.tools
 output=target/site/portal
 stamp=target/portal.inputs
-# What generate.mjs reads.
-others=(../server/{api,app,features/*}/src/main/openapi ../api-gen/src/main/resources/openapi/components.json ../workflow/library
-    ../distribution/manual/settings.txt)
+# The features' pages, and what generate.mjs reads.
+others=(../server/features/*/portal ../server/{api,app,features/*}/src/main/openapi ../api-gen/src/main/resources/openapi/components.json
+    ../workflow/library ../distribution/manual/settings.txt)
 
 say() { printf 'portal: %s\n' "$1"; }
 

@@ -1,6 +1,6 @@
 // Writes what the portal takes from other folders to target/api/: the types of the API, as its fragments describe them, the pages of
 // the features, the workflows that come with the server, and the names of its start-up settings.
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { load } from 'js-yaml';
 import openapiTS, { astToString } from 'openapi-typescript';
 
@@ -22,13 +22,13 @@ for (const [kind, parts] of Object.entries(shared)) document.components[kind] = 
 mkdirSync('target/api', { recursive: true });
 writeFileSync('target/api/v1.d.ts', astToString(await openapiTS(document, { emptyObjectsUnknown: true })));
 
-// The pages of a feature whose folder is deleted are not compiled: its types are gone.
-const paged = features.filter(name => existsSync(`src/app/pages/${name}/feature.ts`));
-writeFileSync('target/api/features.ts', `import { Routes } from '@angular/router';
-${paged.map(name => `import * as ${name} from '../../src/app/pages/${name}/feature';\n`).join('')}
-export const FEATURE_ROUTES: Routes = [${paged.map(name => `...${name}.ROUTES`).join(', ')}];
-export const FEATURE_MENU: { name: string; link: string; words?: string }[] = [${paged.map(name => `...${name}.MENU`).join(', ')}];
+const paged = features.filter(name => existsSync(`../server/features/${name}/portal/feature.ts`));
+writeFileSync('target/api/features.ts', `import { Extension } from '@portal/ui/extension';
+${paged.map((name, index) => `import { FEATURE as F${index} } from '../../../server/features/${name}/portal/feature';\n`).join('')}
+export const FEATURES: Record<string, Extension> = { ${paged.map((name, index) => `'${name}': F${index}`).join(', ')} };
 `);
+// Libraries are looked up in the folders above the file that imports them.
+if (!existsSync('../server/features/node_modules')) symlinkSync('../../portal/node_modules', '../server/features/node_modules');
 
 const library = '../workflow/library';
 const workflows = readdirSync(library).map(file => {

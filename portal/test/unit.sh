@@ -4,6 +4,8 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 PATH=$(./build.sh --libraries):$PATH
 rm -rf target/unit
-find src -name '*.spec.ts' -print0 |
-    xargs -0 node_modules/.bin/esbuild --bundle --platform=node --format=esm --outdir=target/unit --out-extension:.js=.mjs --log-level=warning
+node generate.mjs
+find src ../server/features/*/portal -name '*.spec.ts' -print0 |
+    xargs -0 node_modules/.bin/esbuild --bundle --platform=node --format=esm --target=node22 --tsconfig=tsconfig.json \
+        --outdir=target/unit --out-extension:.js=.mjs --log-level=warning
 find target/unit -name '*.mjs' -print0 | xargs -0 node --test --test-reporter=spec

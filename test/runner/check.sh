@@ -15,7 +15,7 @@ stub() {
     chmod +x "$1"
 }
 
-for program in portal/test/unit.sh test/{lint/{run,java},tools/{install.sh,conformance,references,yang-lint},install/artifacts.sh} \
+for program in portal/test/unit.sh test/{lint/{run,java},tools/{install.sh,conformance,references,yang-lint},install/{artifacts,without-loops}.sh} \
     test/{runner,install,examples,compatibility}/check.sh distribution/manual/build.sh; do
     stub "$program"
 done
@@ -138,7 +138,8 @@ expect 1 ' 0 failed' WRONG=1 .ci/run
 
 expect 0 '^7 passed' ./trimtab test --thorough server
 called 1 '^test/tools/install.sh .*keycloak'
-expect 0 ' 0 failed' ./trimtab test --thorough portal install clone
+expect 0 ' 0 failed' ./trimtab test --thorough portal install clone removal
+called 1 '^test/install/without-loops.sh'
 [ -z "$(comm -23 <(grep -v 'install.sh\|^JUnit' <<<"$all") <(checks))" ] || fail 'the parts leave out a check'
 expect 1 ' 1 failed' ./trimtab test --thorough engine
 printed 'there is no such test'

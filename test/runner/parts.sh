@@ -24,6 +24,7 @@ define_part bench 'the workloads of the bench'
 define_part portal 'the portal in a browser, with Keycloak, and the linters' keycloak
 define_part install 'the manual, the demos, the packages and the example adapter'
 define_part clone 'the installation from a fresh clone'
+define_part removal 'the build and the start without a feature'
 for seed in {1..10}; do
     define_part "cluster-$seed" "20 rounds of faults in a cluster, with the seed $seed"
 done
@@ -58,6 +59,7 @@ run_part() {
         portal) enqueue_checks browser portal "${lint_checks[@]}" ;;
         install) enqueue check_packages; enqueue_checks demo "${product_checks[@]}" ;;
         clone) enqueue_checks clone ;;
+        removal) enqueue_checks without-loops ;;
     esac
     for module in $(modules); do
         [ "$(part_of "$module")" != "$part" ] || enqueue test_module "$part: $module" "$module" "$any_tests" "${patterns[@]}"
@@ -65,7 +67,7 @@ run_part() {
     run_queue
     case $part in
         install) run_check example-adapter ;;
-        portal | clone) ;;
+        portal | clone | removal) ;;
         *) require_tests "$part" ;;
     esac
 }

@@ -1,11 +1,11 @@
 import { ApplicationConfig, inject, Injector, provideBrowserGlobalErrorListeners } from '@angular/core';
 import { provideRouter, TitleStrategy, withComponentInputBinding, withInMemoryScrolling, withNavigationErrorHandler, withRouterConfig } from '@angular/router';
 import { routes } from './app.routes';
+import { presentExtensions } from './extensions';
 import { ENTRY_DIALOG, Wish } from './form/entry-dialog';
 import { PageTitle } from './frame/page-title';
 import { Upgrade } from './frame/upgrade';
-import { MODELS } from './models/index';
-import { MODEL_PAGES } from './ui/model-pages';
+import { EXTENSIONS } from './ui/extension';
 
 export const appConfig: ApplicationConfig = {
   providers: [
@@ -18,7 +18,7 @@ export const appConfig: ApplicationConfig = {
       withNavigationErrorHandler(error => void inject(Upgrade).open(error)),
     ),
     { provide: TitleStrategy, useExisting: PageTitle },
-    { provide: MODEL_PAGES, useValue: MODELS },
+    { provide: EXTENSIONS, useFactory: presentExtensions },
     { provide: ENTRY_DIALOG, useValue: (injector: Injector, wish: Wish) => import('./guide/new-entry').then(m => m.askForEntry(injector, wish)) },
   ],
 };

@@ -1,8 +1,7 @@
 import { Routes } from '@angular/router';
-import { FEATURE_ROUTES } from '@features';
+import { extensionRoutes } from './extensions';
 import { Frame } from './frame/frame';
 import { mustBeSignedIn } from './frame/must-be-signed-in';
-import { MODELS } from './models/index';
 
 /** Every page is a chunk of its own, loaded when it is opened. See docs/how-to/add-a-page.md. */
 export const routes: Routes = [
@@ -18,7 +17,7 @@ export const routes: Routes = [
       { path: 'new-target/:model', title: 'Set up', loadComponent: () => import('./pages/setup/new-setup').then(m => m.NewSetupPage) },
       { path: 'targets/:target', loadComponent: () => import('./pages/configuration/configuration').then(m => m.ConfigurationPage) },
       { path: 'targets/:target/backend', title: 'Backend', loadComponent: () => import('./pages/backend/backend').then(m => m.BackendPage) },
-      ...MODELS.flatMap(pages => pages.routes ?? []),
+      ...extensionRoutes,
       { path: 'targets/:target/edit', title: 'Edit', loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/new', title: 'New', data: { isNew: true }, loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'targets/:target/guide', title: 'New', loadComponent: () => import('./pages/guide/guide').then(m => m.GuidePage) },
@@ -30,16 +29,9 @@ export const routes: Routes = [
       { path: 'changes', title: 'Changes', loadComponent: () => import('./pages/changes/changes').then(m => m.ChangesPage) },
       { path: 'history', title: 'History', loadComponent: () => import('./pages/history/history').then(m => m.HistoryPage) },
       { path: 'history/:index', title: 'Change', loadComponent: () => import('./pages/history/transaction').then(m => m.TransactionPage) },
-      { path: 'services', title: 'Services', loadComponent: () => import('./pages/services/services').then(m => m.ServicesPage) },
-      { path: 'services/:name', title: 'Service', loadComponent: () => import('./pages/services/service').then(m => m.ServicePage) },
-      { path: 'services/:service/order', title: 'Order', data: { isNew: true }, loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
-      { path: 'services/:service/edit', title: 'Edit', loadComponent: () => import('./pages/edit/edit').then(m => m.EditPage) },
       { path: 'workflows', title: 'Workflows', loadComponent: () => import('./pages/workflows/workflows').then(m => m.WorkflowsPage) },
       { path: 'workflows/:id', title: 'Workflow', loadComponent: () => import('./pages/workflows/instance').then(m => m.WorkflowInstancePage) },
       { path: 'new-workflow/:name', title: 'Start a workflow', loadComponent: () => import('./pages/workflows/start-workflow').then(m => m.StartWorkflowPage) },
-      { path: 'approvals', title: 'Approvals', loadComponent: () => import('./pages/approvals/approvals').then(m => m.ApprovalsPage) },
-      { path: 'approvals/:id', title: 'Request for approval', loadComponent: () => import('./pages/approvals/approval').then(m => m.ApprovalPage) },
-      ...FEATURE_ROUTES,
       { path: 'models', title: 'Models', loadComponent: () => import('./pages/models/models').then(m => m.ModelsPage) },
       { path: 'new-model', title: 'New model', loadComponent: () => import('./pages/models/new-model').then(m => m.NewModelPage) },
       { path: 'audit', title: 'Audit', loadComponent: () => import('./pages/audit/audit').then(m => m.AuditPage) },
@@ -47,7 +39,6 @@ export const routes: Routes = [
       { path: 'people', title: 'People', loadComponent: () => import('./pages/people/people').then(m => m.PeoplePage) },
       { path: 'password', title: 'Password', loadComponent: () => import('./pages/password/password').then(m => m.PasswordPage) },
       { path: 'credentials', title: 'Credentials', loadComponent: () => import('./pages/credentials/credentials').then(m => m.CredentialsPage) },
-      { path: 'git', title: 'Git', loadComponent: () => import('./pages/git/git').then(m => m.GitPage) },
       { path: 'plugins', title: 'Plugin hosts', loadComponent: () => import('./pages/plugins/plugins').then(m => m.PluginsPage) },
       { path: 'nodes', title: 'Nodes', loadComponent: () => import('./pages/nodes/nodes').then(m => m.NodesPage) },
       { path: 'server', title: 'Server', loadComponent: () => import('./pages/server/server').then(m => m.ServerPage) },

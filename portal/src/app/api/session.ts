@@ -21,6 +21,11 @@ export class Session {
   /** Whether they see who may use the server, and who did what. */
   readonly mayAudit = computed(() => this.server().get('audit') === 'all');
 
+  /** Whether the server has a feature. One that names no features has all. */
+  has(feature: string): boolean {
+    return this.current()?.features?.includes(feature) ?? true;
+  }
+
   /** Asks the server once; null where nobody is signed in. */
   async find(): Promise<Person | null> {
     if (this.current() === null) {

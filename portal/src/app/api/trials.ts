@@ -8,7 +8,6 @@ import { Problem } from './problem';
 import { AnswerOf, url } from './url';
 
 export type ConnectionOutcome = AnswerOf<'/api/v1/targets/{target}/connection-test', 'post'>;
-export type DialPreview = AnswerOf<'/api/v1/dials/{name}/preview', 'post'>;
 
 /** The connection that a test is about. */
 export interface Tested {
@@ -38,9 +37,5 @@ export class Trials {
   connection(target: string, what: Tested, operations: Operation[]): Promise<ConnectionOutcome> {
     const query = { ...what, ...this.basket.view() };
     return this.http.post(url('/api/v1/targets/{target}/connection-test', { target }), { operations }, query);
-  }
-
-  dial(name: string, operations: Operation[]): Promise<DialPreview> {
-    return this.http.post(url('/api/v1/dials/{name}/preview', { name }), { operations }, this.basket.view());
   }
 }

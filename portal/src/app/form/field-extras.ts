@@ -7,19 +7,19 @@ import { contains, formatPath, parsePath, Path, schemaPath } from '../model/path
 import { Hint } from '../model/schema';
 import { toText } from '../model/values';
 import { Attempt } from '../ui/attempt';
+import { Cards } from '../ui/cards';
 import { GroupNote } from '../ui/group-note';
 import { latest } from '../ui/latest';
 import { ProblemNote } from '../ui/problem-note';
 import { CallNote } from './call-note';
-import { DIAL_QUERY, DialPreview } from './dial-preview';
 import { Hinted, Spot } from './hinted';
 
 export const NOTHING_FREE = 'No value is free. Fill in the fields that it depends on, or make room in its pool.';
 
-/** What hints add below a field: the next free value, the allow-list and a test, a group's members, a preview. */
+/** What hints add below a field: the next free value, the allow-list and a test, a group's members, the cards of features. */
 @Component({
   selector: 'tt-field-extras',
-  imports: [CallNote, DialPreview, GroupNote, ProblemNote],
+  imports: [CallNote, Cards, GroupNote, ProblemNote],
   template: `
     @let free = hint()['next-free'];
     @if (free && (free.length || !isInGuide())) {
@@ -41,8 +41,8 @@ export const NOTHING_FREE = 'No value is free. Fill in the fields that it depend
     @if (hint()['needs-members']) {
       <tt-group-note [groups]="values()" [targets]="targets() ?? []" [commits]="isOfLoop()" />
     }
-    @if (isQuery() && session.isAdministrator()) {
-      <tt-dial-preview [spot]="spot()" />
+    @if (session.isAdministrator()) {
+      <tt-cards name="field" [at]="spot().leaf" [inputs]="{ spot: spot() }" />
     }
   `,
   styles: 'p { margin-top: 4px; }',
@@ -60,7 +60,6 @@ export class FieldExtras {
   readonly allocated = output<string>();
 
   protected readonly attempt = new Attempt();
-  protected readonly isQuery = computed(() => schemaPath(this.spot().leaf) === DIAL_QUERY);
   protected readonly isOfLoop = computed(() => schemaPath(this.spot().leaf).startsWith('/system/loops/'));
   protected readonly length = computed(() => {
     const usual = this.hint()['next-free']?.length;

@@ -15,7 +15,7 @@ import { PickControl } from './pick-control';
 import { FIELD_PREFIX, IS_STORED } from './surroundings';
 import { OwnerMark } from '../ui/owner';
 import { latest } from '../ui/latest';
-import { DIAL_QUERY } from './dial-preview';
+import { cardsOf, EXTENSIONS } from '../ui/extension';
 import { FieldExtras } from './field-extras';
 import { Hinted, Spot } from './hinted';
 
@@ -37,6 +37,7 @@ export class FieldRow {
   private readonly prefix = inject(FIELD_PREFIX);
   protected readonly isStored = inject(IS_STORED);
   private readonly hinted = inject(Hinted);
+  private readonly extensions = inject(EXTENSIONS);
   readonly field = input.required<Field>();
   readonly document = input.required<NodeDocument>();
   /** Its part of the form: the first for a leaf, the second for a leaf-list. */
@@ -72,7 +73,7 @@ export class FieldRow {
   protected readonly values = computed(() => [this.state().value()].flat().filter(Boolean));
   protected readonly hasExtras = computed(() => {
     const { calls, pick, 'next-free': free, 'needs-members': members } = this.hint();
-    return this.isStored && (!!(calls ?? free ?? members) || pick === 'credentials' || schemaPath(this.path()) === DIAL_QUERY);
+    return this.isStored && (!!(calls ?? free ?? members) || pick === 'credentials' || cardsOf(this.extensions, 'field', schemaPath(this.path())).length > 0);
   });
   protected readonly kind = computed(() => controlKind(this.schema()));
   protected readonly label = computed(() => titleOf(this.field().name, this.schema()));

@@ -1,6 +1,5 @@
 import { Component, computed, effect, inject, linkedSignal, resource } from '@angular/core';
 import { RouterLink, RouterLinkActive } from '@angular/router';
-import { Attention } from '../api/attention';
 import { Configurations } from '../api/configurations';
 import { Events, isAbout } from '../api/events';
 import { Schemas } from '../api/schemas';
@@ -12,9 +11,10 @@ import { nameOf } from '../model/objects';
 import { entryOf, formatPath, isEntry, Path } from '../model/path';
 import { keysOf, Schema } from '../model/schema';
 import { Icon } from '../ui/icon';
-import { MODEL_PAGES, View } from '../ui/model-pages';
+import { EXTENSIONS, View } from '../ui/extension';
 import { pageOf } from '../ui/place-link';
 import { renewal } from '../ui/renewal';
+import { Attention } from './attention';
 import { Pages } from './pages';
 import { At, Place } from './place';
 
@@ -37,7 +37,7 @@ export class Menu {
   private readonly schemas = inject(Schemas);
   private readonly configurations = inject(Configurations);
   private readonly pages = inject(Pages);
-  private readonly modelPages = inject(MODEL_PAGES);
+  private readonly extensions = inject(EXTENSIONS);
   private readonly attention = inject(Attention);
 
   /** What needs somebody, by the link of the page that has it. */
@@ -45,10 +45,8 @@ export class Menu {
     const [alarms, waiting] = [this.attention.alarms.value(), this.attention.waiting.value()];
     const need = (count = 0, what = 'for you', isSevere = false) => (count ? { count, what, isSevere } : undefined);
     return {
+      ...Object.fromEntries([...Map.groupBy(waiting?.items ?? [], ({ link }) => link[0])].map(([link, items]) => [link, need(items.length)])),
       '/': need((alarms ? openCount(alarms) : 0) + (this.attention.waitingCount() ?? 0), 'to look at', !!(alarms?.counts['critical'] || alarms?.counts['major'])),
-      '/workflows': need(waiting?.questions.length),
-      '/approvals': need(waiting?.approvals.length),
-      '/loops': need(waiting?.proposals.length),
     } as Record<string, ReturnType<typeof need>>;
   });
   protected readonly groups = computed(() =>
@@ -118,8 +116,8 @@ export class Menu {
   }
 
   private viewsAt(path: Path): View[] {
-    const pages = this.modelPages.find(({ model }) => model === this.model.value()!.name);
-    return (path.length ? pages?.entryViews : pages?.targetViews) ?? [];
+    const ofModel = this.extensions.filter(({ model }) => model === this.model.value()!.name);
+    return ofModel.flatMap(extension => (path.length ? extension.entryViews : extension.targetViews) ?? []);
   }
 
   private async first(target: string, list: Path, root: Schema, signal: AbortSignal): Promise<Path | undefined> {

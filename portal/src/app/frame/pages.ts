@@ -1,5 +1,4 @@
 import { computed, inject, Injectable, resource, signal } from '@angular/core';
-import { FEATURE_MENU } from '@features';
 import START_UP from '@settings';
 import { MANUAL } from '../api/manual';
 import { Session } from '../api/session';
@@ -8,29 +7,12 @@ import { FoundNode, Schemas } from '../api/schemas';
 import { SYSTEM, Targets } from '../api/targets';
 import { label } from '../model/names';
 import { nameOf } from '../model/objects';
+import { EXTENSIONS, MenuEntry, Page } from '../ui/extension';
 import { Place } from './place';
-
-export interface Page {
-  name: string;
-  link: string;
-  query?: { path?: string };
-  /** Outside the portal; it takes the place of the link. */
-  href?: string;
-  /** Other words by which people look for it. */
-  words?: string;
-  /** What it belongs to. */
-  about?: string;
-  /** Whether only the search leads to it. */
-  isUnlisted?: boolean;
-}
 
 const SETTINGS_MAX = 1000;
 /** Each model that is searched is a request. */
 const MODELS_MAX = 8;
-
-function setting(path: string): Pick<Page, 'link' | 'query'> {
-  return { link: `/targets/${SYSTEM}`, query: { path } };
-}
 
 /** Without a manual, the page of the server says where to find it. */
 function inManual(page: string): Pick<Page, 'link' | 'href'> {
@@ -72,64 +54,56 @@ export class Pages {
   private readonly schemas = inject(Schemas);
   private readonly targets = inject(Targets);
   private readonly place = inject(Place);
-  /** All that the server's own model has, for those who may read it. */
+  private readonly extensions = inject(EXTENSIONS);
+  /** The server's own settings, for those who may read them, without those of features that it lacks. */
   private readonly settings = resource({
     params: () => this.session.person() ?? undefined,
-    loader: async () => {
+    loader: async ({ params: { refusedSettings = [] } }) => {
       if ((await this.rights.access('read', SYSTEM)) !== 'all') return [];
-      return (await this.schemas.nodes(await this.targets.get(SYSTEM), { limit: SETTINGS_MAX })).map(node => pageOfSetting(SYSTEM, node));
+      const nodes = await this.schemas.nodes(await this.targets.get(SYSTEM), { limit: SETTINGS_MAX });
+      return nodes
+        .filter(({ path }) => !refusedSettings.some(one => `${path}/`.startsWith(`${one}/`)))
+        .map(node => pageOfSetting(SYSTEM, node));
     },
   });
   /** Those of the target that the menu shows. */
   readonly ofTarget = signal<Page[]>([]);
 
-  /** Pages that are about no target; a new one is entered here. */
+  /** Pages that are about no target; a new one is entered here, or in the `menu` of its feature. */
   readonly groups = computed<{ name: string; pages: Page[] }[]>(() =>
     [
-      {
-        name: 'Operate',
-        isOffered: true,
-        pages: [
-          { name: 'Start', link: '/', words: 'home alarms status' },
-          { name: 'Targets', link: '/targets' },
-          { name: 'Services', link: '/services', words: 'catalogue order instances' },
-          { name: 'Workflows', link: '/workflows' },
-          { name: 'Approvals', link: '/approvals', words: 'approve requests second person four eyes' },
-          ...FEATURE_MENU,
-          { name: 'History', link: '/history', words: 'transactions undo rollback' },
-          { name: 'Changes', link: '/changes', words: 'review commit', isUnlisted: true },
-          { name: 'Change password', link: '/password', isUnlisted: true },
-          { name: 'Manual', ...inManual(''), words: 'help docs documentation tutorials', isUnlisted: true },
-        ],
-      },
-      {
-        name: 'Who may do what',
-        isOffered: this.session.mayAudit(),
-        pages: [
+      this.group('Operate', [
+        { name: 'Start', link: '/', words: this.session.has('alarms') ? 'home alarms status' : 'home status', rank: 10 },
+        { name: 'Targets', link: '/targets', rank: 20 },
+        { name: 'Workflows', link: '/workflows', rank: 40 },
+        { name: 'History', link: '/history', words: 'transactions undo rollback' },
+        { name: 'Changes', link: '/changes', words: 'review commit', isUnlisted: true },
+        { name: 'Change password', link: '/password', isUnlisted: true },
+        { name: 'Manual', ...inManual(''), words: 'help docs documentation tutorials', isUnlisted: true },
+      ]),
+      this.session.mayAudit() &&
+        this.group('Who may do what', [
           { name: 'People', link: '/people', words: 'users service accounts tokens' },
           { name: 'Roles', link: '/roles', words: 'rights permissions' },
           { name: 'Audit', link: '/audit', words: 'log' },
-        ],
-      },
-      {
-        name: 'This server',
-        isOffered: this.session.isAdministrator(),
-        pages: [
-          { name: 'Models', link: '/models', words: 'yang' },
-          { name: 'Credentials', link: '/credentials', words: 'secrets logins keys' },
-          { name: 'Dials', ...setting('/system/telemetry/dial'), words: 'measurements prometheus telemetry' },
-          { name: 'Alarm rules', ...setting('/system/alarms/rule'), words: 'thresholds' },
-          { name: 'Alarm routes', ...setting('/system/alarms/route'), words: 'notifications mail webhook alertmanager' },
-          { name: 'Git', link: '/git', words: 'repositories' },
+        ]),
+      this.session.isAdministrator() &&
+        this.group('This server', [
+          { name: 'Models', link: '/models', words: 'yang', rank: 10 },
+          { name: 'Credentials', link: '/credentials', words: 'secrets logins keys', rank: 20 },
           { name: 'Plugin hosts', link: '/plugins' },
           { name: 'Nodes', link: '/nodes', words: 'cluster leader' },
           { name: 'Backup and settings', link: '/server', words: 'version' },
           { name: 'New target', link: '/new-target', words: 'add', isUnlisted: true },
           { name: 'New model', link: '/new-model', words: 'add yang', isUnlisted: true },
-        ],
-      },
-    ].filter(group => group.isOffered),
+        ]),
+    ].filter(group => group !== false),
   );
+
+  private group(name: MenuEntry['group'], pages: Omit<MenuEntry, 'group'>[]): { name: string; pages: Page[] } {
+    const added = this.extensions.flatMap(({ menu = [] }) => menu).filter(({ group }) => group === name);
+    return { name, pages: [...pages, ...added].sort((one, other) => (one.rank ?? 100) - (other.rank ?? 100)) };
+  }
 
   /** The pages and the server's own settings that match a text. */
   find(text: string): Page[] {

@@ -3,7 +3,7 @@ import { toSignal } from '@angular/core/rxjs-interop';
 import { NavigationEnd, Router } from '@angular/router';
 import { filter, map, startWith } from 'rxjs';
 import { parsePath, Path } from '../model/path';
-import { MODEL_PAGES } from '../ui/model-pages';
+import { EXTENSIONS } from '../ui/extension';
 
 export interface At {
   target: string;
@@ -14,7 +14,7 @@ export interface At {
 @Injectable({ providedIn: 'root' })
 export class Place {
   private readonly router = inject(Router);
-  private readonly views = inject(MODEL_PAGES).flatMap(({ targetViews = [], entryViews = [] }) => [...targetViews, ...entryViews]);
+  private readonly views = inject(EXTENSIONS).flatMap(({ targetViews = [], entryViews = [] }) => [...targetViews, ...entryViews]);
   private readonly url = toSignal(
     this.router.events.pipe(
       filter(event => event instanceof NavigationEnd),

@@ -11,6 +11,7 @@ it('says that all is well only if the list is empty and fresh', () => {
   const others: [Partial<Knowledge>, string][] = [
     [{ isConnected: false }, 'The state is not known'],
     [{ alarms: undefined }, 'Checking'],
+    [{ alarms: null }, 'Nothing waits for you'],
     [{ waiting: undefined }, 'Checking'],
     [{ hasFailed: true }, 'Not everything could be checked'],
     [{ alarms: { ...EMPTY, fresh: false } }, 'Not everything could be checked'],

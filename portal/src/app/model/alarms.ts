@@ -34,8 +34,8 @@ export function whereOf({ resource, target }: Alarm): string {
 /** What is known when the first page is drawn. */
 export interface Knowledge {
   isConnected: boolean;
-  /** Undefined until the first answer. */
-  alarms?: AlarmList;
+  /** Undefined until the first answer; null if the server keeps none. */
+  alarms?: AlarmList | null;
   /** How many things wait for the reader; undefined until the first answer. */
   waiting?: number;
   /** Whether the last try to read one of them has failed. */
@@ -51,6 +51,7 @@ export function verdict({ isConnected, alarms, waiting, hasFailed }: Knowledge):
   if (open) return not(`${open === 1 ? 'One alarm' : `${open} alarms`}${waiting ? `, and ${waits}` : ''}`);
   if (waiting) return not(waits[0].toUpperCase() + waits.slice(1));
   if (hasFailed || alarms?.fresh === false) return not('Not everything could be checked');
-  if (!alarms || waiting === undefined) return not('Checking');
+  if (alarms === undefined || waiting === undefined) return not('Checking');
+  if (!alarms) return not('Nothing waits for you');
   return alarms.total || alarms.counts['closed'] ? not('No open alarms') : { text: 'All is well', isWell: true };
 }

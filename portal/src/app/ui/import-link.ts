@@ -2,7 +2,7 @@ import { Component, computed, inject, input } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { formatPath, Path } from '../model/path';
 import { Schema } from '../model/schema';
-import { MODEL_PAGES } from './model-pages';
+import { EXTENSIONS } from './extension';
 
 /** The way to the page that imports files into a list; nothing where the model has none. */
 @Component({
@@ -16,7 +16,7 @@ import { MODEL_PAGES } from './model-pages';
   styles: ':host { display: contents; }',
 })
 export class ImportLink {
-  private readonly all = inject(MODEL_PAGES).flatMap(pages => pages.importers ?? []);
+  private readonly all = inject(EXTENSIONS).flatMap(extension => extension.importers ?? []);
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
   readonly list = input.required<Schema>();

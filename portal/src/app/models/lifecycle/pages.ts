@@ -1,15 +1,9 @@
-import { ModelPages } from '../../ui/model-pages';
+import { Extension } from '../../ui/extension';
 
-export const LIFECYCLE: ModelPages = {
+export const LIFECYCLE: Extension = {
   model: 'lifecycle',
   routes: [
     { path: 'targets/:target/versions', title: 'Versions and health', loadComponent: () => import('./versions').then(m => m.VersionsPage) },
-    { path: 'targets/:target/rollouts', title: 'Rollouts', loadComponent: () => import('./rollouts').then(m => m.RolloutsPage) },
-    { path: 'targets/:target/rollouts/:id', title: 'Rollout', loadComponent: () => import('./rollout').then(m => m.RolloutPage) },
   ],
-  underWay: () => import('./under-way').then(m => m.RolloutsUnderWay),
-  targetViews: [
-    { name: 'Versions and health', route: ['versions'] },
-    { name: 'Rollouts', route: ['rollouts'] },
-  ],
+  targetViews: [{ name: 'Versions and health', route: ['versions'] }],
 };

@@ -1,7 +1,7 @@
-import { ModelPages } from '../../ui/model-pages';
+import { Extension } from '../../ui/extension';
 import { SITE_VIEWS } from './views';
 
-export const PROVISIONING: ModelPages = {
+export const PROVISIONING: Extension = {
   model: 'provisioning',
   routes: [{ path: 'targets/:target/site/:view', title: 'Site', loadComponent: () => import('./site').then(m => m.SitePage) }],
   entryViews: SITE_VIEWS,

@@ -1,4 +1,4 @@
-import { View } from '../../ui/model-pages';
+import { View } from '../../ui/extension';
 
 export const SITE_VIEWS: View[] = [
   { name: 'Rack view', route: ['site', 'racks'] },

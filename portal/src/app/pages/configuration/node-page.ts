@@ -15,6 +15,7 @@ import { child, contains, descend, formatPath, isEntry, parsePath, Path } from '
 import { isState, keysOf, Schema } from '../../model/schema';
 import { writeAccess } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
+import { Cards } from '../../ui/cards';
 import { Crumbs } from '../../ui/crumbs';
 import { Icon } from '../../ui/icon';
 import { latest } from '../../ui/latest';
@@ -27,9 +28,7 @@ import { TargetSync } from '../../ui/target-sync';
 import { PastNote, viewOfPage } from '../../ui/view';
 import { BeginCard } from './begin-card';
 import { ChecklistCard } from './checklist-card';
-import { DialCards } from './dial-cards';
 import { FlowSide } from './flow-side';
-import { ModelCards } from './model-cards';
 import { PartCard } from './part-card';
 import { SubListCard } from './sub-list-card';
 import { UsedBy } from './used-by';
@@ -38,7 +37,7 @@ import { OwnerNote } from './owner-note';
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [ActionButtons, BeginCard, ChecklistCard, Crumbs, DialCards, FlowSide, OwnerNote, Icon, ModelCards, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
+  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, FlowSide, OwnerNote, Icon, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })

@@ -7,19 +7,19 @@ import { parsePath } from '../../model/path';
 import { namesAdded } from '../../model/relative';
 import { mayUndo } from '../../ui/access';
 import { Ago } from '../../ui/ago';
+import { Cards } from '../../ui/cards';
 import { EditsTable } from '../../ui/edits-table';
 import { Icon } from '../../ui/icon';
 import { Outcome } from '../../ui/outcome';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
-import { TimelineCard } from './timeline-card';
 import { UndoCard } from './undo-card';
 
 /** One committed change: what it changed, and what each backend says of it, as it happens. */
 @Component({
   selector: 'tt-transaction',
-  imports: [Ago, EditsTable, Icon, Outcome, Pill, ProblemNote, RouterLink, TimelineCard, UndoCard],
+  imports: [Ago, Cards, EditsTable, Icon, Outcome, Pill, ProblemNote, RouterLink, UndoCard],
   templateUrl: './transaction.html',
   styles: 'tt-problem, .card { margin-top: 16px; } section { display: grid; gap: 8px; }',
 })

@@ -1,6 +1,6 @@
 import { Component, computed, inject, resource, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { Attention } from '../../api/attention';
+import { Attention } from '../../frame/attention';
 import { Connection } from '../../api/connection';
 import { SEVERITIES } from '../../model/alarms';
 import { latest } from '../../ui/latest';

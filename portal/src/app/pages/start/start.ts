@@ -1,7 +1,6 @@
-import { NgComponentOutlet } from '@angular/common';
 import { Component, computed, inject, resource } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { Attention } from '../../api/attention';
+import { Attention } from '../../frame/attention';
 import { Basket } from '../../api/basket';
 import { Connection } from '../../api/connection';
 import { Events } from '../../api/events';
@@ -12,9 +11,9 @@ import { Transaction, Transactions } from '../../api/transactions';
 import { openCount, verdict } from '../../model/alarms';
 import { nameOf } from '../../model/objects';
 import { Ago } from '../../ui/ago';
+import { Cards } from '../../ui/cards';
 import { Empty } from '../../ui/empty';
 import { latest } from '../../ui/latest';
-import { MODEL_PAGES } from '../../ui/model-pages';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
 import { Sync } from '../../ui/sync';
@@ -28,7 +27,7 @@ const CHANGES_MAX = 5;
 /** The first page: the alarms, what waits for the reader, what is under way, and then the targets. */
 @Component({
   selector: 'tt-start',
-  imports: [Ago, AlarmSection, Empty, NgComponentOutlet, ProblemNote, RouterLink, Sync, WaitingSection, Welcome],
+  imports: [Ago, AlarmSection, Cards, Empty, ProblemNote, RouterLink, Sync, WaitingSection, Welcome],
   templateUrl: './start.html',
   styleUrl: './start.scss',
 })
@@ -40,13 +39,11 @@ export class StartPage {
   private readonly connection = inject(Connection);
   private readonly session = inject(Session);
   private readonly basket = inject(Basket);
-  private readonly modelPages = inject(MODEL_PAGES);
 
   protected readonly all = resource({ loader: ({ abortSignal }) => this.targets.page({ limit: TARGETS_MAX }, abortSignal) });
   protected readonly shown = latest(this.all);
   private readonly changes = resource({ loader: async ({ abortSignal }) => (await this.transactions.list({ limit: CHANGES_MAX }, abortSignal)).transactions });
   protected readonly lately = latest(this.changes);
-  protected readonly underWay = resource({ loader: () => Promise.all(this.modelPages.flatMap(pages => pages.underWay?.() ?? [])) });
 
   /** A server without targets shows its administrator the first steps, which make changes of their own. */
   protected readonly isNew = computed(() => this.shown()?.count === 0 && this.session.isAdministrator());

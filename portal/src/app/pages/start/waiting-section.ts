@@ -1,25 +1,13 @@
 import { Component, computed, inject, input } from '@angular/core';
 import { RouterLink } from '@angular/router';
-import { Approval } from '../../api/approvals';
-import { Attention } from '../../api/attention';
+import { Attention } from '../../frame/attention';
 import { Basket } from '../../api/basket';
 import { Connection } from '../../api/connection';
-import { Instance } from '../../api/workflows';
-import { label } from '../../model/names';
 import { nameOf } from '../../model/objects';
 import { Ago } from '../../ui/ago';
 import { latest } from '../../ui/latest';
 import { Pill } from '../../ui/pill';
-
-interface Item {
-  key: string;
-  title: string;
-  state: string;
-  about: string;
-  time?: string;
-  button: string;
-  link: string[];
-}
+import { WaitingItem } from '../../ui/waiting-item';
 
 /** What waits for this person. Commits that wait for confirmation are above every page already. */
 @Component({
@@ -89,17 +77,12 @@ export class WaitingSection {
   protected readonly attention = inject(Attention);
   protected readonly connection = inject(Connection);
 
-  protected readonly items = computed(() => {
-    const { approvals = [], proposals = [], questions = [] } = this.attention.waiting.value() ?? {};
-    return [
-      ...approvals.map(ofApproval),
-      ...proposals.map(ofProposal),
-      ...questions.map(ofQuestion),
-      ...(this.withChanges() && this.basket.count() ? [this.unfinished()] : []),
-    ];
-  });
+  protected readonly items = computed(() => [
+    ...(this.attention.waiting.value()?.items ?? []),
+    ...(this.withChanges() && this.basket.count() ? [this.unfinished()] : []),
+  ]);
 
-  private unfinished(): Item {
+  private unfinished(): WaitingItem {
     const count = this.review()?.edits.length; // as their page counts them
     const targets = [...new Set(this.basket.changes().map(({ target }) => nameOf(target)))].join(', ');
     const title = count === 1 ? 'Your change' : count ? `Your ${count} changes` : 'Your changes';
@@ -112,32 +95,4 @@ export class WaitingSection {
       link: ['/changes'],
     };
   }
-}
-
-function ofApproval({ id, comment, status, author, targets, created }: Approval): Item {
-  const [state, button] = status === 'approved' ? ['approved', 'Commit'] : ['needs approval', 'Decide'];
-  const about = `For ${targets.map(nameOf).join(', ')}, by ${author}`;
-  return { key: `request ${id}`, title: comment || `Request ${id}`, state, about, time: created, button, link: ['/approvals', id] };
-}
-
-function ofProposal(proposal: Approval): Item {
-  return {
-    ...ofApproval(proposal),
-    title: proposal.comment || `Proposal of ${proposal.author}`,
-    state: 'proposed',
-    link: ['/loops', proposal.author],
-  };
-}
-
-function ofQuestion({ id, workflow, key, waiting, by, started }: Instance): Item {
-  const name = key ? `${label(workflow)}, ${key}` : label(workflow);
-  return {
-    key: `workflow ${id}`,
-    title: waiting?.question || name,
-    state: 'needs your answer',
-    about: `${name}. Started by ${by}`,
-    time: started,
-    button: 'Answer',
-    link: ['/workflows', id],
-  };
 }

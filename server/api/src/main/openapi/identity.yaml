@@ -531,6 +531,8 @@ components:
         name: {type: string}
         groups: {type: array, items: {type: string}}
         expires: {type: string, format: date-time, description: When the token ends; left out for a password.}
+        features: {type: array, items: {type: string}, description: The features of this server. An earlier release leaves it out and has all.}
+        refusedSettings: {type: array, items: {type: string}, description: The paths of the settings whose features this server lacks.}
     Password: {type: string, minLength: 8, maxLength: 256}
     User:
       type: object

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -150,7 +151,8 @@ class KeycloakTest {
             paul.signIn(paul.open(here + "/api/v1/oidc/login"), "paul", "luap");
 
             assertThat(page.uri()).hasToString(here + "/portal/targets");
-            assertThat(JSON.readTree(olga.open(here + "/api/v1/me").body()))
+            assertThat(JSON.readValue(olga.open(here + "/api/v1/me").body(), ObjectNode.class)
+                            .remove(List.of("features", "refusedSettings")))
                     .isEqualTo(JSON.readTree("{\"name\": \"olga\", \"groups\": [\"administrator\", \"staff\"]}"));
             assertThat(olga.open(here + "/api/v1/targets/system").statusCode()).isEqualTo(200);
             assertThat(paul.open(here + "/api/v1/targets/system").statusCode()).isEqualTo(404);

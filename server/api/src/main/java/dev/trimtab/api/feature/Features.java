@@ -14,6 +14,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.runtime.Workflow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -25,15 +26,15 @@ public final class Features implements FeaturePorts, AutoCloseable {
     private final List<Feature> all = new CopyOnWriteArrayList<>();
     private final List<OwnerSource> owners = new CopyOnWriteArrayList<>();
     private final Platform platform;
+    private final MissingFeatures missing;
 
     /** Their checks, functions and metrics are in force on return. */
     public Features(Infrastructure base, List<Function<Platform, Feature>> makers) {
         this.platform = Platform.of(base, this);
         try {
             makers.forEach(maker -> add(parts.keep(maker.apply(platform))));
-            var checks = new ArrayList<>(List.of(
-                    new MissingFeatures(base.targets(), gather(Feature::settings)),
-                    platform.ownership().check()));
+            missing = new MissingFeatures(base.targets(), gather(Feature::settings));
+            var checks = new ArrayList<>(List.of(missing, platform.ownership().check()));
             checks.addAll(gather(Feature::checks));
             var stops = new ArrayList<>(List.of(Workflow.DISABLED));
             stops.addAll(gather(Feature::stops));
@@ -66,6 +67,22 @@ public final class Features implements FeaturePorts, AutoCloseable {
 
     private <T> Optional<T> atMostOne(Function<Feature, Optional<T>> port) {
         return all.stream().flatMap(feature -> port.apply(feature).stream()).collect(MoreCollectors.toOptional());
+    }
+
+    @Override
+    public List<String> names() {
+        return all.stream()
+                .map(feature -> feature.getClass()
+                        .getSimpleName()
+                        .replace("Feature", "")
+                        .toLowerCase(Locale.ROOT))
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public List<String> refusedSettings() {
+        return missing.paths();
     }
 
     @Override

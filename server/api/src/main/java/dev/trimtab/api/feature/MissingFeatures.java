@@ -57,6 +57,10 @@ final class MissingFeatures implements AdmissionCheck {
                         .log("stored settings have no effect: this server is built without their feature"));
     }
 
+    List<String> paths() {
+        return unread.stream().map(section -> section.path().toString()).toList();
+    }
+
     @Override
     public Check place() {
         return Check.SETTINGS;

@@ -11,6 +11,12 @@ import java.util.function.Predicate;
 
 /** What the services and other features ask of all features together. Complete before the first request. */
 public interface FeaturePorts {
+    /** Such as {@code gitops} for {@code GitOpsFeature}. */
+    List<String> names();
+
+    /** The paths of the settings whose features the server lacks. */
+    List<String> refusedSettings();
+
     List<OwnerSource> owners();
 
     List<AlarmSource> alarms();

@@ -122,7 +122,11 @@ final class CoreRoutes {
         routes.answer(IdentityApi.GET_TOKEN_OF_DEVICE, provider::token);
         routes.answer(IdentityApi.LOGIN, session::login);
         routes.handle(IdentityApi.LOGOUT, session::logout);
-        routes.answer(IdentityApi.GET_ME, session::me);
+        routes.answer(
+                IdentityApi.GET_ME,
+                call -> session.me(call)
+                        .withFeatures(services.features().names())
+                        .withRefusedSettings(services.features().refusedSettings()));
         routes.answer(IdentityApi.CHANGE_MY_PASSWORD, session::changePassword);
     }
 

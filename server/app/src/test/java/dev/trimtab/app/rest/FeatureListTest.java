@@ -2,6 +2,7 @@ package dev.trimtab.app.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
@@ -9,6 +10,7 @@ import dev.trimtab.core.port.alarm.AlarmType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +50,7 @@ class FeatureListTest {
         TelemetryFeature | telemetry/scrape/s | {'model': 'probe', 'path': '/things/thing/name'}   | /api/v1/service-discovery | dial-
         AlarmsFeature    | alarms/shelf/s     | {'alarm-type': ['backend-unreachable']}            | /api/v1/alarms       | backend-
         RolloutsFeature  |                    |                                                    | /api/v1/rollouts     | rollout-
+        SimsFeature      |                    |                                                    |                      |
         RocFeature       |                    |                                                    | /targets             |
         """)
     void serverWithoutAFeatureHasNoneOfItsSettingsRoutesAndAlarmTypes(
@@ -58,7 +61,13 @@ class FeatureListTest {
 
         try (var with = AllFeatures.rest(folder.resolve("with"));
                 var without = new RestFixture(folder, others)) {
+            String name = feature.replace("Feature", "").toLowerCase(Locale.ROOT);
+            assertThat(me(with, "features")).contains(name);
+            assertThat(me(with, "refusedSettings")).isEmpty();
+            assertThat(me(without, "features")).doesNotContain(name);
             if (setting != null) {
+                assertThat(me(without, "refusedSettings"))
+                        .containsExactly("/system/" + setting.substring(0, setting.indexOf('/')));
                 String url = "/system/v1.0.x/system/system/" + setting + "?dry-run";
                 assertThat(with.put(url, value).text()).doesNotContain("built without");
                 RestFixture.Answer refusal = without.put(url, value);
@@ -74,6 +83,15 @@ class FeatureListTest {
                 assertThat(alarmTypes(without)).noneMatch(type -> type.startsWith(alarmType));
             }
         }
+    }
+
+    private static List<String> me(RestFixture rest, String member) {
+        return rest.get("/api/v1/me")
+                .json()
+                .path(member)
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
     }
 
     private static Feature unless(String name, Feature feature) {

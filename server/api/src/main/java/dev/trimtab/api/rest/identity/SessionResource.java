@@ -185,7 +185,7 @@ public final class SessionResource {
                 .identify(credentials(call.ctx()), origin(call.ctx()))
                 .expires();
         List<String> groups = call.principal().groups().stream().sorted().toList();
-        return new MeDto(call.principal().subject(), groups, expires.orElse(null));
+        return new MeDto(call.principal().subject(), groups).withExpires(expires.orElse(null));
     }
 
     private void setCookie(Context ctx, String token, Duration age) {

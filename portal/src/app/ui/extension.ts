@@ -1,0 +1,85 @@
+import { InjectionToken, Type } from '@angular/core';
+import { Routes } from '@angular/router';
+import type { Approval } from '../api/approvals';
+import { SYSTEM } from '../api/targets';
+import type { WaitingItem } from './waiting-item';
+
+/** What the folder of a model or of a feature adds to the portal. See docs/how-to/add-a-page.md. */
+export interface Extension {
+  routes?: Routes;
+  /** For the menu and the search. */
+  menu?: MenuEntry[];
+  /** The model that has the views. */
+  model?: string;
+  /** In the menu of a whole target. */
+  targetViews?: View[];
+  /** In the menu of one of its outermost entries. */
+  entryViews?: View[];
+  cards?: Card[];
+  importers?: Importer[];
+  /** Selects its own from the change requests that wait for this person. */
+  waiting?: (requests: Approval[]) => WaitingItem[];
+}
+
+export interface Page {
+  name: string;
+  link: string;
+  query?: { path?: string };
+  /** Outside the portal; it takes the place of the link. */
+  href?: string;
+  /** Other words by which people look for it. */
+  words?: string;
+  /** What it belongs to. */
+  about?: string;
+  /** Whether only the search leads to it. */
+  isUnlisted?: boolean;
+}
+
+export interface MenuEntry extends Page {
+  group: 'Operate' | 'Who may do what' | 'This server';
+  /** Its position in the group, from 1 to 99. Entries without a rank come last. */
+  rank?: number;
+}
+
+/** A page that shows a model in a way that its schema alone does not give. */
+export interface View {
+  name: string;
+  /** Its route below `/targets/NAME`. */
+  route: string[];
+}
+
+/** A page that fills a list from files that others have made. It has the inputs `target` and `path`. */
+export interface Importer extends View {
+  /** The list's path without keys. */
+  at: string;
+  /** A member of the list's entries without which the page is of no use. */
+  needs: string;
+}
+
+/** A place for cards on a general page. */
+export type Slot =
+  | 'start' // below what waits; no inputs
+  | 'node-top' // inputs `target` and `path`
+  | 'node-values' // above a node's values; the same inputs
+  | 'field' // below a field, for administrators; input `spot`
+  | 'transaction'; // input `transaction`
+
+/** A component in a slot. It shows nothing where it does not apply. */
+export interface Card {
+  slot: Slot;
+  /** Limits it to the node with this path, without keys, in any model. */
+  at?: string;
+  load: () => Promise<Type<unknown>>;
+}
+
+/** Those of the models, and of the features that the server has. Inject it only after the sign-in. */
+export const EXTENSIONS = new InjectionToken<Extension[]>('extensions');
+
+/** The page of one of the server's settings. */
+export function setting(path: string): Pick<Page, 'link' | 'query'> {
+  return { link: `/targets/${SYSTEM}`, query: { path } };
+}
+
+export function cardsOf(extensions: Extension[], slot: Slot, at?: string): Card[] {
+  return extensions.flatMap(({ cards = [] }) => cards).filter(card => card.slot === slot && (!card.at || card.at === at));
+}

@@ -1,0 +1,15 @@
+import { Extension, setting } from '@portal/ui/extension';
+
+/** The list of alarms is part of the portal's first page, whose heading depends on it. */
+export const FEATURE: Extension = {
+  menu: [
+    { group: 'This server', rank: 40, name: 'Alarm rules', ...setting('/system/alarms/rule'), words: 'thresholds' },
+    {
+      group: 'This server',
+      rank: 50,
+      name: 'Alarm routes',
+      ...setting('/system/alarms/route'),
+      words: 'notifications mail webhook alertmanager',
+    },
+  ],
+};

@@ -1,0 +1,86 @@
+import { Component, computed, inject, input, resource, signal } from '@angular/core';
+import { Router, RouterLink } from '@angular/router';
+import { Approvals, approvers } from '@portal/api/approvals';
+import { Session } from '@portal/api/session';
+import { editsOf } from '@portal/api/transactions';
+import { Basket } from '@portal/api/basket';
+import { AcceptEffects } from '@portal/ui/accept-effects';
+import { Ago } from '@portal/ui/ago';
+import { Attempt } from '@portal/ui/attempt';
+import { ConfirmWithin } from '@portal/ui/confirm-within';
+import { EditsTable } from '@portal/ui/edits-table';
+import { EffectsNote } from '@portal/ui/effects-note';
+import { latest } from '@portal/ui/latest';
+import { Pill } from '@portal/ui/pill';
+import { ProblemNote } from '@portal/ui/problem-note';
+import { refresh } from '@portal/ui/refresh';
+import { CALL_NEXT, STATUS } from './words';
+
+/** One request: its difference, who has decided, and what is to be done next. */
+@Component({
+  selector: 'tt-approval',
+  imports: [AcceptEffects, Ago, ConfirmWithin, EditsTable, EffectsNote, Pill, ProblemNote, RouterLink],
+  templateUrl: './approval.html',
+  styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; } .warning { border-color: var(--waiting); }',
+})
+export class ApprovalPage {
+  private readonly api = inject(Approvals);
+  private readonly basket = inject(Basket);
+  private readonly router = inject(Router);
+  protected readonly session = inject(Session);
+  protected readonly words = STATUS;
+  protected readonly callWords = CALL_NEXT;
+  protected readonly approvers = approvers;
+  protected readonly confirmWithin = signal<number | undefined>(undefined);
+  protected readonly attempt = new Attempt();
+  protected readonly comment = signal('');
+  readonly id = input.required<string>();
+
+  protected readonly request = resource({
+    params: () => this.id(),
+    loader: ({ params, abortSignal }) => this.api.get(params, abortSignal),
+  });
+  private readonly last = latest(this.request, this.id);
+  /** The same object as long as nothing is new, so that the table is not drawn again. */
+  protected readonly shown = computed(() => this.last(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
+  protected readonly edits = computed(() => editsOf(this.shown()?.changes ?? []));
+  protected readonly me = computed(() => this.session.person()?.name);
+  protected readonly mayCommit = computed(
+    () => this.shown()?.status === 'approved' && !!this.shown()?.changeSet && this.shown()?.author === this.me(),
+  );
+  protected readonly hasApproved = computed(() => this.shown()?.decisions.some(one => one.by === this.me()));
+
+  constructor() {
+    refresh(() => this.request.reload());
+  }
+
+  protected approve(): Promise<void> {
+    return this.act(() => this.api.approve(this.id(), this.comment().trim()));
+  }
+
+  protected reject(): Promise<void> {
+    return this.act(() => this.api.reject(this.id(), this.comment().trim()));
+  }
+
+  protected commit(): Promise<void> {
+    return this.act(async () => {
+      const { transaction } = await this.api.commit(this.id(), this.confirmWithin());
+      await this.router.navigate(transaction ? ['/history', transaction] : ['/approvals']);
+    });
+  }
+
+  /** The changes are their author's again, to edit or to discard. */
+  protected withdraw(): Promise<void> {
+    return this.act(async () => {
+      const changeSet = this.shown()?.changeSet;
+      await this.api.withdraw(this.id());
+      await this.basket.load();
+      await this.router.navigate([changeSet && this.basket.id() === changeSet ? '/changes' : '/approvals']);
+    });
+  }
+
+  private async act(action: () => Promise<unknown>): Promise<void> {
+    if (await this.attempt.run(action)) this.comment.set('');
+    this.request.reload();
+  }
+}

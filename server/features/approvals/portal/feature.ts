@@ -1,0 +1,11 @@
+import { Extension } from '@portal/ui/extension';
+import { ofRequest } from '@portal/ui/waiting-item';
+
+export const FEATURE: Extension = {
+  routes: [
+    { path: 'approvals', title: 'Approvals', loadComponent: () => import('./approvals').then(m => m.ApprovalsPage) },
+    { path: 'approvals/:id', title: 'Request for approval', loadComponent: () => import('./approval').then(m => m.ApprovalPage) },
+  ],
+  menu: [{ group: 'Operate', rank: 50, name: 'Approvals', link: '/approvals', words: 'approve requests second person four eyes' }],
+  waiting: requests => requests.filter(one => one.committer !== 'reviewer').map(one => ofRequest(one, ['/approvals', one.id])),
+};

@@ -1,0 +1,19 @@
+import { Approval } from '@portal/api/approvals';
+import { Tone } from '@portal/ui/pill';
+
+/** What comes next, where that is different for the call of an action. */
+export const CALL_NEXT: Partial<Record<Approval['status'], string>> = {
+  waiting: 'The action has not been called yet.',
+  approved: 'Its author can now make the same call again, once.',
+  rejected: 'The action was not called.',
+  committed: 'The call was made.',
+};
+
+export const STATUS: Record<Approval['status'], { tone: Tone; next: string }> = {
+  waiting: { tone: 'waiting', next: 'Nothing is changed yet.' },
+  approved: { tone: 'good', next: 'Nothing is changed until its author commits it.' },
+  rejected: { tone: 'bad', next: 'Nothing was changed.' },
+  outdated: { tone: 'neutral', next: 'Its author has edited or discarded the changes, so it no longer counts.' },
+  expired: { tone: 'neutral', next: 'It was not committed in time. Its author can ask again.' },
+  committed: { tone: 'neutral', next: '' },
+};

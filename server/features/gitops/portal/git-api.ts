@@ -1,0 +1,20 @@
+import { inject, Injectable } from '@angular/core';
+import type { components } from '@api';
+import { Http } from '@portal/api/http';
+import { url } from '@portal/api/url';
+
+export type Repository = components['schemas']['Repository'];
+
+/** Repositories. */
+@Injectable({ providedIn: 'root' })
+export class Git {
+  private readonly http = inject(Http);
+
+  async repositories(signal?: AbortSignal): Promise<Repository[]> {
+    return (await this.http.get(url('/api/v1/repositories'), undefined, signal)).repositories;
+  }
+
+  sync(name: string): Promise<Repository> {
+    return this.http.post(url('/api/v1/repositories/{name}/sync', { name }), { acceptRewrite: false });
+  }
+}

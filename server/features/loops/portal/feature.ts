@@ -1,0 +1,14 @@
+import { Extension } from '@portal/ui/extension';
+import { ofRequest } from '@portal/ui/waiting-item';
+
+export const FEATURE: Extension = {
+  routes: [
+    { path: 'loops', title: 'Control loops', loadComponent: () => import('./loops').then(m => m.LoopsPage) },
+    { path: 'loops/:name', title: 'Control loop', loadComponent: () => import('./loop').then(m => m.LoopPage) },
+  ],
+  menu: [{ group: 'Operate', rank: 60, name: 'Loops', link: '/loops', words: 'control' }],
+  waiting: requests =>
+    requests
+      .filter(one => one.committer === 'reviewer')
+      .map(one => ({ ...ofRequest(one, ['/loops', one.author]), title: one.comment || `Proposal of ${one.author}`, state: 'proposed' })),
+};

@@ -1,0 +1,105 @@
+import { Component, computed, inject, input, resource, signal } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { writeAccess } from '@portal/ui/access';
+import { Rollouts, Wave } from './rollouts-api';
+import { SYSTEM } from '@portal/api/targets';
+import { INSTANCES } from '@portal/api/workflows';
+import { child, Path } from '@portal/model/path';
+import { Ago } from '@portal/ui/ago';
+import { Attempt } from '@portal/ui/attempt';
+import { Crumbs } from '@portal/ui/crumbs';
+import { latest } from '@portal/ui/latest';
+import { Pill } from '@portal/ui/pill';
+import { PlaceLink } from '@portal/ui/place-link';
+import { ProblemNote } from '@portal/ui/problem-note';
+import { refresh } from '@portal/ui/refresh';
+import { ROLLOUT, STANDING, WAVE } from './words';
+
+/** No event tells how a cluster stands. */
+const PACE = 1000;
+/** Of a larger wave, those that need somebody are listed first. */
+const CLUSTERS_MAX = 50;
+
+/** One rollout with its waves, live. */
+@Component({
+  selector: 'tt-rollout',
+  imports: [Ago, Crumbs, Pill, PlaceLink, ProblemNote, RouterLink],
+  templateUrl: './rollout.html',
+  styles: `
+    .card,
+    tt-problem {
+      margin-top: 16px;
+    }
+    .wave > :is(.row, p) {
+      padding: 10px 10px 4px;
+    }
+    table {
+      table-layout: fixed;
+    }
+    th:last-child {
+      width: 40%;
+    }
+    progress {
+      width: 120px;
+      accent-color: var(--good);
+    }
+    form .input {
+      flex: 1 1 220px;
+      width: auto;
+    }
+  `,
+})
+export class RolloutPage {
+  private readonly api = inject(Rollouts);
+  protected readonly words = { rollout: ROLLOUT, wave: WAVE, standing: STANDING };
+  protected readonly attempt = new Attempt();
+  readonly target = input.required<string>();
+  readonly id = input.required<string>();
+
+  protected readonly rollout = resource({
+    params: () => this.id(),
+    loader: ({ params, abortSignal }) => this.api.get(params, abortSignal),
+  });
+  protected readonly shown = latest(this.rollout, this.id);
+  protected readonly waves = computed(() => (this.shown()?.waves ?? []).map(summarized));
+  private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
+  protected readonly maySteer = computed(() => this.write() === 'all' && !this.shown()?.ended);
+  protected readonly reason = signal('');
+  protected readonly goBack = signal(true);
+  protected readonly isAborting = signal(false);
+
+  constructor() {
+    refresh(() => this.rollout.reload(), PACE);
+  }
+
+  protected placeOf(name: string): Path {
+    return child([], 'cluster', { name });
+  }
+
+  protected pause(): Promise<void> {
+    return this.steer(() => this.api.pause(this.id(), this.reason().trim()));
+  }
+
+  protected resume(): Promise<void> {
+    return this.steer(() => this.api.resume(this.id()));
+  }
+
+  protected abort(): Promise<void> {
+    return this.steer(() => this.api.abort(this.id(), this.reason().trim(), this.goBack()));
+  }
+
+  private async steer(request: () => Promise<unknown>): Promise<void> {
+    if (await this.attempt.run(request)) {
+      this.isAborting.set(false);
+      this.reason.set('');
+    }
+    this.rollout.reload();
+  }
+}
+
+function summarized({ name, status, clusters }: Wave) {
+  const isQuiet = ({ standing }: Wave['clusters'][number]) => Number(standing === 'ready' || standing === 'pending');
+  const ordered = clusters.length > CLUSTERS_MAX ? clusters.toSorted((a, b) => isQuiet(a) - isQuiet(b)) : clusters;
+  const ready = clusters.filter(({ standing }) => standing === 'ready').length;
+  return { name, status, ready, count: clusters.length, listed: ordered.slice(0, CLUSTERS_MAX) };
+}

@@ -1,0 +1,45 @@
+import { inject, Injectable } from '@angular/core';
+import type { components } from '@api';
+import { Http } from '@portal/api/http';
+import { BodyOf, url } from '@portal/api/url';
+
+export type Rollout = components['schemas']['Rollout'];
+export type Wave = components['schemas']['RolloutWave'];
+export type Standing = components['schemas']['RolloutCluster']['standing'];
+
+/** New versions on their way over clusters, wave by wave. */
+@Injectable({ providedIn: 'root' })
+export class Rollouts {
+  private readonly http = inject(Http);
+
+  /** The newest of a target, without their waves. */
+  async list(target: string, signal?: AbortSignal): Promise<Rollout[]> {
+    return (await this.http.get(url('/api/v1/rollouts'), { target }, signal)).rollouts;
+  }
+
+  /** Of all targets. */
+  async underWay(signal?: AbortSignal): Promise<Rollout[]> {
+    const { rollouts } = await this.http.get(url('/api/v1/rollouts'), { limit: 1000 }, signal);
+    return rollouts.filter(({ status }) => !['completed', 'rolled-back', 'aborted'].includes(status));
+  }
+
+  get(id: string, signal?: AbortSignal): Promise<Rollout> {
+    return this.http.get(url('/api/v1/rollouts/{id}', { id }), undefined, signal);
+  }
+
+  start(wanted: BodyOf<'/api/v1/rollouts', 'post'>): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts'), wanted);
+  }
+
+  pause(id: string, reason: string): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/{id}/pause', { id }), reason ? { reason } : undefined);
+  }
+
+  resume(id: string): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/{id}/resume', { id }));
+  }
+
+  abort(id: string, reason: string, goBack: boolean): Promise<Rollout> {
+    return this.http.post(url('/api/v1/rollouts/{id}/abort', { id }), { reason, goBack });
+  }
+}

@@ -1,0 +1,50 @@
+import { Component, inject, resource } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { Ago } from '@portal/ui/ago';
+import { latest } from '@portal/ui/latest';
+import { Pill } from '@portal/ui/pill';
+import { refresh } from '@portal/ui/refresh';
+import { Rollouts } from './rollouts-api';
+import { ROLLOUT } from './words';
+
+const PACE = 5000;
+
+/** On the first page: the rollouts that have not ended. */
+@Component({
+  selector: 'tt-rollouts-under-way',
+  imports: [Ago, Pill, RouterLink],
+  template: `
+    @if (shown()?.length) {
+      <h2>Rollouts under way</h2>
+      <ul class="card stack" aria-label="Rollouts under way">
+        @for (one of shown(); track one.id) {
+          <li>
+            <div class="row">
+              <a [routerLink]="['/targets', one.target, 'rollouts', one.id]">{{ one.deployment }} to {{ one.version }}</a>
+              <tt-pill [tone]="words[one.status].tone">{{ words[one.status].text }}</tt-pill>
+              <span class="soft grow"
+                >{{ one.target }}
+                @if (one.wave) {
+                  <span>, wave {{ one.wave }} of {{ one.waveCount }}</span>
+                }
+              </span>
+              <span class="soft small">{{ one.by }}, <tt-ago [time]="one.started" /></span>
+            </div>
+            <p class="soft">{{ one.message || (one.waiting ? 'Waiting for ' + one.waiting.for : '') }}</p>
+          </li>
+        }
+      </ul>
+    }
+  `,
+  styles: 'h2 { margin: 26px 0 10px; } a { font-weight: 600; } li { overflow-wrap: anywhere; }',
+})
+export class RolloutsUnderWay {
+  private readonly api = inject(Rollouts);
+  private readonly all = resource({ loader: ({ abortSignal }) => this.api.underWay(abortSignal) });
+  protected readonly shown = latest(this.all);
+  protected readonly words = ROLLOUT;
+
+  constructor() {
+    refresh(() => this.all.reload(), PACE);
+  }
+}

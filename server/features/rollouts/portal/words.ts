@@ -1,0 +1,40 @@
+import { Rollout, Standing, Wave } from './rollouts-api';
+import { Tone } from '@portal/ui/pill';
+
+interface Word {
+  tone: Tone;
+  text: string;
+}
+
+export const ROLLOUT: Record<Rollout['status'], Word> = {
+  running: { tone: 'waiting', text: 'running' },
+  paused: { tone: 'waiting', text: 'paused' },
+  'catching-up': { tone: 'waiting', text: 'waiting for skipped clusters' },
+  'going-back': { tone: 'bad', text: 'going back' },
+  failed: { tone: 'bad', text: 'needs a decision' },
+  completed: { tone: 'good', text: 'completed' },
+  'rolled-back': { tone: 'bad', text: 'rolled back' },
+  aborted: { tone: 'neutral', text: 'aborted' },
+};
+
+export const WAVE: Record<Wave['status'], Word> = {
+  pending: { tone: 'neutral', text: 'not begun' },
+  deploying: { tone: 'waiting', text: 'deploying' },
+  soaking: { tone: 'waiting', text: 'soaking' },
+  gate: { tone: 'waiting', text: 'at its gate' },
+  done: { tone: 'good', text: 'done' },
+  stopped: { tone: 'bad', text: 'stopped' },
+  'rolled-back': { tone: 'neutral', text: 'rolled back' },
+};
+
+export const STANDING: Record<Standing, Word> = {
+  pending: { tone: 'neutral', text: 'not begun' },
+  updating: { tone: 'waiting', text: 'updating' },
+  ready: { tone: 'good', text: 'ready' },
+  unhealthy: { tone: 'waiting', text: 'not healthy yet' },
+  failed: { tone: 'bad', text: 'failed' },
+  held: { tone: 'waiting', text: 'skipped: held' },
+  absent: { tone: 'waiting', text: 'skipped: absent' },
+  'rolled-back': { tone: 'neutral', text: 'rolled back' },
+  replaced: { tone: 'neutral', text: 'changed by others' },
+};

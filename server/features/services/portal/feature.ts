@@ -1,0 +1,13 @@
+import { Extension } from '@portal/ui/extension';
+
+const editPage = () => import('@portal/pages/edit/edit').then(m => m.EditPage);
+
+export const FEATURE: Extension = {
+  routes: [
+    { path: 'services', title: 'Services', loadComponent: () => import('./services').then(m => m.ServicesPage) },
+    { path: 'services/:name', title: 'Service', loadComponent: () => import('./service').then(m => m.ServicePage) },
+    { path: 'services/:service/order', title: 'Order', data: { isNew: true }, loadComponent: editPage },
+    { path: 'services/:service/edit', title: 'Edit', loadComponent: editPage },
+  ],
+  menu: [{ group: 'Operate', rank: 30, name: 'Services', link: '/services', words: 'catalogue order instances' }],
+};

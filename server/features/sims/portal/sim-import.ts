@@ -1,0 +1,116 @@
+import { Component, computed, inject, input, resource, signal } from '@angular/core';
+import { Router } from '@angular/router';
+import { Configurations } from '@portal/api/configurations';
+import { parsePath } from '@portal/model/path';
+import { Attempt } from '@portal/ui/attempt';
+import { Crumbs } from '@portal/ui/crumbs';
+import { Pill } from '@portal/ui/pill';
+import { ProblemNote } from '@portal/ui/problem-note';
+import { Order, SimImport, Sims } from './sims-api';
+
+const OUTCOMES: Record<keyof SimImport['cards'], string> = {
+  new: 'new',
+  changed: 'changed',
+  unchanged: 'as before',
+  hidden: 'with keys that you may not compare',
+  retired: 'retired, and left as they are',
+};
+
+/** A vendor's file becomes the SIM cards of a site. It is one transaction of its own: a box of cards is too large for the changes. */
+@Component({
+  selector: 'tt-sim-import',
+  imports: [Crumbs, Pill, ProblemNote],
+  templateUrl: './sim-import.html',
+  styles: `
+    .card,
+    .actions,
+    tt-problem {
+      margin-top: 16px;
+    }
+    .choices {
+      display: grid;
+      grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
+      gap: 16px;
+    }
+    label {
+      display: grid;
+      align-content: start;
+      gap: 4px;
+      min-width: 0;
+    }
+    input {
+      max-width: 100%;
+    }
+    .tight {
+      overflow-x: auto;
+    }
+  `,
+})
+export class SimImportPage {
+  private readonly sims = inject(Sims);
+  private readonly configurations = inject(Configurations);
+  private readonly router = inject(Router);
+  readonly target = input.required<string>();
+  /** Of the site's list of cards. */
+  readonly path = input('');
+
+  protected readonly place = computed(() => parsePath(this.path()));
+  protected readonly file = signal<File | undefined>(undefined);
+  /** Empty for none, a dash for devices without a group, or the name of a group. */
+  protected readonly devices = signal('');
+  protected readonly status = signal('');
+  protected readonly op = signal('');
+  protected readonly attempt = new Attempt();
+  protected readonly words = OUTCOMES;
+
+  protected readonly groups = resource({
+    params: () => ({ target: this.target(), list: [...this.place().slice(0, 1), { name: 'device-group', keys: {} }] }),
+    loader: async ({ params: { target, list }, abortSignal }) => {
+      const { entries } = await this.configurations.list<{ 'device-group-id': string }>(
+        target,
+        list,
+        { fields: 'device-group-id' },
+        abortSignal,
+      );
+      return entries.map(group => group['device-group-id']);
+    },
+  });
+
+  private readonly order = computed<Order | undefined>(() => {
+    const [file, devices] = [this.file(), this.devices()];
+    const site = this.place().at(0)?.keys['site-id'] ?? '';
+    return (
+      file && {
+        target: this.target(),
+        site,
+        file,
+        devices: !!devices,
+        group: devices === '-' ? '' : devices,
+        status: this.status(),
+        op: this.op(),
+      }
+    );
+  });
+  protected readonly preview = resource({
+    params: () => this.order(),
+    loader: ({ params, abortSignal }) => this.sims.preview(params, abortSignal),
+  });
+
+  protected count({ cards }: SimImport): number {
+    return Object.values(cards).reduce((sum, count) => sum + count, 0);
+  }
+
+  protected outcomes({ cards }: SimImport): string {
+    const all = Object.entries(OUTCOMES) as [keyof typeof OUTCOMES, string][];
+    return all.flatMap(([outcome, words]) => (cards[outcome] ? [`${cards[outcome]} ${words}`] : [])).join(', ');
+  }
+
+  protected async commit(): Promise<void> {
+    await this.attempt.run(async () => {
+      const { transaction, approval } = await this.sims.commit(this.order()!);
+      if (approval) await this.router.navigate(['/approvals', approval]);
+      else if (transaction) await this.router.navigate(['/targets', this.target()], { queryParams: { path: this.path() } });
+      else this.preview.reload();
+    });
+  }
+}

@@ -1,0 +1,122 @@
+import { Component, computed, inject, input, resource } from '@angular/core';
+import { Dial, Telemetry } from './telemetry-api';
+import { chart } from './chart';
+import { label } from '@portal/model/names';
+import { parsePath } from '@portal/model/path';
+import { shown } from '@portal/model/values';
+import { latest } from '@portal/ui/latest';
+import { Pill } from '@portal/ui/pill';
+import { refresh } from '@portal/ui/refresh';
+
+const HISTORY_PACE = 30_000;
+
+/** One measurement: its value against its setting, and its last hour. */
+@Component({
+  selector: 'tt-dial-card',
+  imports: [Pill],
+  template: `
+    <div class="row">
+      <h2 class="grow">{{ name() }}</h2>
+      @if (dial().status !== 'ok') {
+        <tt-pill tone="bad">{{ dial().status === 'failed' ? 'its query fails' : 'Prometheus does not answer' }}</tt-pill>
+      }
+    </div>
+    <p>
+      <strong>{{ dial().value === undefined ? 'No data' : text(dial().value) }}</strong>
+      @if (dial().setting; as setting) {
+        <span> of {{ exact(setting.value) }}</span>
+      }
+      @if (age(); as age) {
+        <span class="soft"> · {{ age }} old</span>
+      }
+    </p>
+    @if (drawn(); as drawn) {
+      <svg
+        viewBox="0 0 100 100"
+        preserveAspectRatio="none"
+        role="img"
+        [attr.aria-label]="name() + ' in the last hour, at most ' + text(drawn.peak)"
+      >
+        @if (drawn.limit !== undefined) {
+          <path class="limit" [attr.d]="'M0 ' + drawn.limit + 'H100'" />
+        }
+        <path [attr.d]="drawn.line" />
+      </svg>
+      <div class="row soft axis">
+        <span class="grow">an hour ago</span><span class="grow">peak {{ text(drawn.peak) }}</span
+        ><span>now</span>
+      </div>
+    }
+  `,
+  styles: `
+    :host {
+      display: block;
+    }
+    strong {
+      font-size: 20px;
+    }
+    p {
+      margin: 4px 0;
+    }
+    svg {
+      display: block;
+      width: 100%;
+      height: 90px;
+      overflow: visible;
+      border-bottom: 1px solid var(--line-strong);
+    }
+    path {
+      fill: none;
+      stroke: var(--accent);
+      stroke-width: 2;
+      stroke-linecap: round;
+      vector-effect: non-scaling-stroke;
+    }
+    .limit {
+      stroke: var(--bad);
+      stroke-width: 1;
+      stroke-dasharray: 4 4;
+    }
+    .axis {
+      font-size: 12.5px;
+    }
+  `,
+})
+export class DialCard {
+  private readonly api = inject(Telemetry);
+  readonly target = input.required<string>();
+  readonly dial = input.required<Dial>();
+
+  private readonly path = computed(() => this.dial().path);
+  private readonly isReadable = computed(() => this.dial().status === 'ok');
+  protected readonly name = computed(() => label(parsePath(this.path()).at(-1)!.name));
+  private readonly history = resource({
+    params: () => (this.isReadable() ? { target: this.target(), path: this.path() } : undefined),
+    loader: ({ params: { target, path }, abortSignal }) => this.api.lastHour(target, path, abortSignal),
+  });
+  private readonly points = latest(this.history, () => this.target() + this.path());
+  protected readonly drawn = computed(() => {
+    const points = this.points();
+    const limit = Number(this.dial().setting?.value);
+    return points?.length && this.isReadable() ? chart(points, Number.isFinite(limit) ? limit : undefined) : undefined;
+  });
+  protected readonly age = computed(() => {
+    const { age } = this.dial();
+    if (age === undefined) return '';
+    return age < 120 ? `${Math.round(age)} s` : `${Math.round(age / 60)} min`;
+  });
+
+  constructor() {
+    refresh(() => this.history.reload(), HISTORY_PACE);
+  }
+
+  /** Three digits of a measurement are enough. */
+  protected text(value: unknown): string {
+    if (typeof this.dial().value === 'boolean') return shown(Boolean(value), {});
+    return this.exact(Number(Number(value).toPrecision(3)));
+  }
+
+  protected exact(value: unknown): string {
+    return shown(value, { 'x-yang-units': this.dial().units });
+  }
+}

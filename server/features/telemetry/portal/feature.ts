@@ -1,0 +1,12 @@
+import { Extension, setting } from '@portal/ui/extension';
+
+export const FEATURE: Extension = {
+  menu: [
+    { group: 'This server', rank: 30, name: 'Dials', ...setting('/system/telemetry/dial'), words: 'measurements prometheus telemetry' },
+  ],
+  cards: [
+    { slot: 'node-values', load: () => import('./dial-cards').then(m => m.DialCards) },
+    { slot: 'field', at: '/system/telemetry/dial/query', load: () => import('./dial-preview').then(m => m.DialPreview) },
+    { slot: 'transaction', load: () => import('./timeline-card').then(m => m.TimelineCard) },
+  ],
+};
