@@ -31,7 +31,7 @@ public record CommandRun(int code, String out, String err) {
             return new Place(session, input, Ansi.ON, editor);
         }
 
-        /** @param command changes the file whose name comes after it */
+        /** With a command that changes the file whose name comes after it. */
         public Place withEditor(String command) {
             return new Place(session, input, ansi, command);
         }

@@ -19,15 +19,13 @@ final class AccountOptions {
     @Option(names = "--description", paramLabel = "TEXT", description = "what people should know of it")
     private @Nullable String description;
 
-    @Nullable
-    List<String> groups() {
+    @Nullable List<String> groups() {
         return groups == null
                 ? null
                 : groups.stream().filter(group -> !group.isEmpty()).toList();
     }
 
-    @Nullable
-    String description() {
+    @Nullable String description() {
         return description;
     }
 }

@@ -152,8 +152,7 @@ final class FolderListing {
     }
 
     /** The kind of each link, submodule or unfit file, by its path; null if there is none. */
-    @Nullable
-    Map<String, String> special() {
+    @Nullable Map<String, String> special() {
         return special.isEmpty() ? null : special;
     }
 }
