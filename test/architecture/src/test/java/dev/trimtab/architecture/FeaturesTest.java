@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.core.authz.Source;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -110,7 +111,7 @@ class FeaturesTest {
     @ArchTest
     static void onlyTheTableSaysWhatFollowsFromASource(JavaClasses unused) throws IOException {
         assertThat(linesOf(
-                        Pattern.compile("[=!]= Source\\.|equals\\(Source\\.|switch \\(.*\\bsource\\b"),
+                        Pattern.compile("[=!]= Source\\.|equals\\(Source\\."),
                         "server",
                         "workflow"))
                 .isEmpty();
@@ -124,7 +125,10 @@ class FeaturesTest {
                 .allMatch(line -> line.contains("Records.java"), "is a quota of the store");
     }
 
-    /** Names are strings, which the classes' dependencies do not show. */
+    @ArchTest
+static final ArchRule NOTHING_SWITCHES_ON_A_SOURCE = noClasses().that().haveNameNotMatching(".*\\.authz\\.Source(\\$.*)?").should().callMethod(Source.class, "ordinal");
+
+/** Names are strings, which the classes' dependencies do not show. */
     @ArchTest
     static void genericCodeNamesNoModel(JavaClasses unused) throws IOException {
         assertThat(linesOf(NAMED, GENERIC.toArray(String[]::new))).isEmpty();

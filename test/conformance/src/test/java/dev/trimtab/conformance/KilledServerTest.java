@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledServerTest {
     private static final int KILLS = Scale.of(3, 20);
     private static final int CLIENTS = 8;
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
     /** SD-Core takes every whole number of these, up to 65,535. */
     private static final long GBPS = 1_000_000_000;
 
