@@ -39,8 +39,7 @@ final class YamlLayout {
         root = YamlNode.of(text);
     }
 
-    @Nullable
-    YamlNode root() {
+    @Nullable YamlNode root() {
         return root;
     }
 

@@ -4,7 +4,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.authz.Source;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -13,6 +12,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,10 +110,7 @@ class FeaturesTest {
 
     @ArchTest
     static void onlyTheTableSaysWhatFollowsFromASource(JavaClasses unused) throws IOException {
-        assertThat(linesOf(
-                        Pattern.compile("[=!]= Source\\.|equals\\(Source\\."),
-                        "server",
-                        "workflow"))
+        assertThat(linesOf(Pattern.compile("[=!]= Source\\.|equals\\(Source\\."), "server", "workflow"))
                 .isEmpty();
     }
 
@@ -126,9 +123,13 @@ class FeaturesTest {
     }
 
     @ArchTest
-static final ArchRule NOTHING_SWITCHES_ON_A_SOURCE = noClasses().that().haveNameNotMatching(".*\\.authz\\.Source(\\$.*)?").should().callMethod(Source.class, "ordinal");
+    static final ArchRule NOTHING_SWITCHES_ON_A_SOURCE = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.authz\\.Source(\\$.*)?")
+            .should()
+            .callMethod(Source.class, "ordinal");
 
-/** Names are strings, which the classes' dependencies do not show. */
+    /** Names are strings, which the classes' dependencies do not show. */
     @ArchTest
     static void genericCodeNamesNoModel(JavaClasses unused) throws IOException {
         assertThat(linesOf(NAMED, GENERIC.toArray(String[]::new))).isEmpty();

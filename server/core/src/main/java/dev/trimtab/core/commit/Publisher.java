@@ -80,8 +80,7 @@ final class Publisher {
     }
 
     /** The tree of the target {@code system} as it is committed; null while it is empty. */
-    @Nullable
-    NormalizedNode systemRoot() {
+    @Nullable NormalizedNode systemRoot() {
         return trees.require(TargetId.SYSTEM)
                 .snapshot(0, Instant.EPOCH)
                 .read(YangInstanceIdentifier.of())

@@ -43,8 +43,7 @@ public final class TargetView {
         return new TargetView(configuration, model().equals(configuration.model()) ? operational : null);
     }
 
-    @Nullable
-    OperationalSnapshot operational() {
+    @Nullable OperationalSnapshot operational() {
         return operational;
     }
 

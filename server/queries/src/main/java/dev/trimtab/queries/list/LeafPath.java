@@ -71,8 +71,7 @@ record LeafPath(List<SchemaNode> steps) {
     }
 
     /** One value; null if there is none. */
-    @Nullable
-    Object first(VisibleList sight, DataContainerNode entry) {
+    @Nullable Object first(VisibleList sight, DataContainerNode entry) {
         var found = new Object[1];
         any(sight, entry, value -> {
             found[0] = value;

@@ -89,8 +89,7 @@ record ResolvedOperation(
      *
      * @param present the target as somebody sees it; empty where there is none
      */
-    @Nullable
-    String standing(Optional<VisibleTarget> present) {
+    @Nullable String standing(Optional<VisibleTarget> present) {
         return present.filter(target -> target.model().equals(model))
                 .flatMap(target -> target.view().snapshot().read(at.id()).flatMap(node -> seen(target, node)))
                 .orElse(null);

@@ -8,8 +8,7 @@ final class BackendState {
     static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
 
     /** The configuration that the backend confirmed in this session; null if unknown. */
-    @Nullable
-    TargetSnapshot applied;
+    @Nullable TargetSnapshot applied;
 
     /** Whether the backend has refused a change since its last confirmation. */
     boolean hasRefused;

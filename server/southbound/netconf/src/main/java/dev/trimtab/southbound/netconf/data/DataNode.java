@@ -117,14 +117,12 @@ public final class DataNode {
     }
 
     /** The child with the name and the ID of another node. */
-    @Nullable
-    DataNode find(DataNode like) {
+    @Nullable DataNode find(DataNode like) {
         return instances(like.schema).get(like.id());
     }
 
     /** The container or entry at a path. */
-    @Nullable
-    DataNode find(Path path) {
+    @Nullable DataNode find(Path path) {
         DataNode node = this;
         for (PathElement element : path.elements()) {
             node = node == null ? null : node.find(named(node.schema, element));
