@@ -39,7 +39,7 @@ public final class TestModels {
               prefix n;
               import ietf-yang-metadata { prefix md; }
               revision 2026-01-01;
-              md:annotation heapBytes { type binary; }
+              md:annotation octets { type binary; }
             }
             """;
     private static final String METADATA = """

@@ -327,8 +327,8 @@ class TransactionServiceTest {
     @Test
     @DisplayName("MD-3: annotations of the root survive a restart")
     void annotationsSurviveARestart() {
-        Path heapBytes = Path.parse("/@/shop-notes:octets");
-        server.commit(new Operation.Update(SHOP, heapBytes, new Value.Binary(new byte[1 << 20])));
+        Path octets = Path.parse("/@/shop-notes:octets");
+        server.commit(new Operation.Update(SHOP, octets, new Value.Binary(new byte[1 << 20])));
         server.commit(update("/item[name=pen]/price", "1"));
 
         server.restart();
