@@ -1,4 +1,4 @@
-/** The admission chain: who may make which change, beyond rights and the model. {@code command.Check} declares its order. */
+/** The admission chain: who may make which change, beyond rights and the model. {@code authz.Check} declares its order. */
 @NullMarked
 package dev.trimtab.core.admission;
 

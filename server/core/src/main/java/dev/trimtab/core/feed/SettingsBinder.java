@@ -25,18 +25,28 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.model.api.type.EnumTypeDefinition;
 
 /** Binds the JSON of a node to a Java type. A name that the model lacks fails when the binding is made, and not when a value is read. */
 final class SettingsBinder {
     private static final Map<Class<?>, Binding> SCALARS = Map.of(
-            JsonNode.class, json -> json,
-            String.class, JsonNode::asText,
-            Integer.class, JsonNode::asInt,
-            BigDecimal.class, json -> new BigDecimal(json.asText()),
-            TargetId.class, json -> new TargetId(json.asText()),
-            RulePattern.class, json -> RulePattern.parse(json.asText()));
+            JsonNode.class,
+            json -> json,
+            String.class,
+            JsonNode::asText,
+            Integer.class,
+            json -> Math.toIntExact(json.asLong()),
+            Long.class,
+            JsonNode::asLong,
+            BigDecimal.class,
+            json -> new BigDecimal(json.asText()),
+            TargetId.class,
+            json -> new TargetId(json.asText()),
+            RulePattern.class,
+            json -> RulePattern.parse(json.asText()));
 
     interface Binding extends Function<JsonNode, Object> {}
 
@@ -44,6 +54,9 @@ final class SettingsBinder {
 
     static Binding of(SchemaNode node, Type type) {
         if (type instanceof ParameterizedType many) {
+            if (!many.getRawType().equals(List.class) && !many.getRawType().equals(Set.class)) {
+                throw unfit(node, type);
+            }
             Binding entry = of(node, many.getActualTypeArguments()[0]);
             return many.getRawType().equals(Set.class)
                     ? json -> Collections.unmodifiableSet(
@@ -62,15 +75,30 @@ final class SettingsBinder {
             return json -> Duration.ofSeconds(json.asLong());
         }
         if (wanted.isEnum()) {
-            return json -> Stream.of(wanted.getEnumConstants())
-                    .filter(one -> ((Enum<?>) one).name().equals(json.asText().toUpperCase(Locale.ROOT)))
-                    .findFirst()
-                    .orElseThrow();
+            return ofEnum(node, wanted);
         }
         return Objects.requireNonNullElseGet(SCALARS.get(wanted), () -> ofRecord(node, wanted));
     }
 
+    private static Binding ofEnum(SchemaNode node, Class<?> type) {
+        Map<String, Object> constants = Stream.of(type.getEnumConstants())
+                .collect(Collectors.toMap(
+                        one -> ((Enum<?>) one).name().toLowerCase(Locale.ROOT).replace('_', '-'), one -> one));
+        if (!(node.type().resolved().definition() instanceof EnumTypeDefinition names)
+                || !names.getValues().stream().allMatch(one -> constants.containsKey(one.getName()))) {
+            throw unfit(node, type);
+        }
+        return json -> Objects.requireNonNull(constants.get(json.asText()), () -> node.path() + " has no value");
+    }
+
+    private static IllegalStateException unfit(SchemaNode node, Type type) {
+        return new IllegalStateException(type.getTypeName() + " cannot hold the values of " + node.path());
+    }
+
     private static Binding ofRecord(SchemaNode node, Class<?> type) {
+        if (!type.isRecord()) {
+            throw unfit(node, type);
+        }
         Executable maker = Stream.<Executable>of(type.getDeclaredMethods())
                 .filter(method -> method.isAnnotationPresent(Binds.class))
                 .findFirst()

@@ -23,7 +23,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
  * One container below {@code /system}, bound to a record, and bound again only when it has changed. Thread-safe.
  *
  * <p>A component {@code minInterval} gets the node {@code min-interval}, and {@code rules} the list {@code rule}. It can be a string, an
- * integer, a decimal, a boolean, a duration in seconds, an enum, a target, a {@code RulePattern}, another record, or a list or sorted set of
+ * {@code int} or {@code long}, a decimal, a boolean, a duration in seconds, an enum, a target, a {@code RulePattern}, another record, or a {@code List} or {@code Set} of
  * these. An absent node gives its default, null if the component is nullable, and otherwise an empty value.
  */
 public final class SystemSection<T> {

@@ -2,6 +2,7 @@ package dev.trimtab.core.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -14,6 +15,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +24,7 @@ class SettingsBinderTest {
 
     enum Mode {
         ACTIVE,
+        PROPOSE,
         PAUSED
     }
 
@@ -38,6 +41,18 @@ class SettingsBinderTest {
     record Network(Duration probeInterval, int poolFullAt) {}
 
     record Misspelt(String descripton) {}
+
+    enum TooFew {
+        ACTIVE
+    }
+
+    record Partial(TooFew mode) {}
+
+    record Unknown(SortedSet<String> targets) {}
+
+    record Wide(long hold) {}
+
+    record Narrow(int hold) {}
 
     record NoSeconds(Duration poolFullAt) {}
 
@@ -72,5 +87,20 @@ class SettingsBinderTest {
         assertThatIllegalStateException()
                 .isThrownBy(() -> bind("/system/alarms/network", NoSeconds.class))
                 .withMessageContaining("is not in seconds");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> bind("/system/loops/loop", Partial.class))
+                .withMessageContaining("cannot hold the values of /system/loops/loop/mode");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> bind("/system/loops/loop", Unknown.class))
+                .withMessageContaining("cannot hold the values of /system/loops/loop/target");
+    }
+
+    @Test
+    void numberIsNeverTruncated() {
+        var json = new ObjectMapper().createObjectNode().put("hold", 4_000_000_000L);
+
+        assertThat(bind("/system/loops/loop", Wide.class).apply(json)).isEqualTo(new Wide(4_000_000_000L));
+        assertThatThrownBy(() -> bind("/system/loops/loop", Narrow.class).apply(json))
+                .isInstanceOf(ArithmeticException.class);
     }
 }
