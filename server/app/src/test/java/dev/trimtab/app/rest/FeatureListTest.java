@@ -94,6 +94,24 @@ class FeatureListTest {
                 .toList();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        approvals/rule/r   | {'target': ['probe'], 'approver-group': ['g'], 'path': ['PATH']}
+        loops/loop/l       | {'target': ['probe'], 'rule': [{'name': 'r', 'path': 'PATH'}]}
+        telemetry/scrape/s | {'model': 'probe', 'path': 'PATH'}
+        git/repository/g   | {'url': 'https://git.invalid/a', 'target': ['probe'], 'authority': [{'name': 'a', 'path': 'PATH', 'owner': 'trimtab'}]}
+        """)
+    void ruleWhosePathHasAKeyTwiceIsRefused(String setting, String value, @TempDir Path folder) {
+        try (var rest = AllFeatures.rest(folder)) {
+            RestFixture.Answer refusal = rest.put(
+                    "/system/v1.0.x/system/system/" + setting,
+                    value.replace("PATH", "/things/thing[name=a][name=b]/big"));
+
+            assertThat(refusal.status()).isEqualTo(400);
+            assertThat(refusal.text()).contains("is no path", "twice");
+        }
+    }
+
     private static Feature unless(String name, Feature feature) {
         if (!feature.getClass().getSimpleName().equals(name)) {
             return feature;

@@ -6,7 +6,9 @@ import com.google.common.base.CaseFormat;
 import com.google.common.base.Throwables;
 import com.google.common.primitives.Primitives;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -46,7 +48,7 @@ final class SettingsBinder {
             TargetId.class,
             json -> new TargetId(json.asText()),
             RulePattern.class,
-            json -> RulePattern.parse(json.asText()));
+            json -> pattern(json.asText()));
 
     interface Binding extends Function<JsonNode, Object> {}
 
@@ -78,6 +80,15 @@ final class SettingsBinder {
             return ofEnum(node, wanted);
         }
         return Objects.requireNonNullElseGet(SCALARS.get(wanted), () -> ofRecord(node, wanted));
+    }
+
+    /** The model's patterns also take texts that are no paths, such as one with a key twice. */
+    private static RulePattern pattern(String text) {
+        try {
+            return RulePattern.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new Failure.Malformed(Path.ROOT, "'" + text + "' is no path: " + e.getMessage()).asException();
+        }
     }
 
     private static Binding ofEnum(SchemaNode node, Class<?> type) {

@@ -7,7 +7,6 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -16,6 +15,7 @@ import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,21 +40,16 @@ public record ApprovalRule(
 
     @Binds
     static ApprovalRule of(
-            String name, boolean allTargets, Set<String> targets, Set<String> paths, Set<String> approverGroups) {
+            String name, boolean allTargets, Set<String> targets, List<RulePattern> paths, Set<String> approverGroups) {
         return new ApprovalRule(
                 name,
                 allTargets,
                 targets,
-                paths.stream().map(ApprovalRule::path).toList(),
+                paths.stream()
+                        .map(RulePattern::path)
+                        .sorted(Comparator.comparing(Path::toString))
+                        .toList(),
                 approverGroups);
-    }
-
-    private static Path path(String text) {
-        try {
-            return Path.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new Failure.Malformed(Path.ROOT, "'" + text + "' is no path: " + e.getMessage()).asException();
-        }
     }
 
     /** Its place in {@code system}. */
