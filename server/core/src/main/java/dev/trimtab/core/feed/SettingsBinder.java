@@ -146,7 +146,8 @@ final class SettingsBinder {
         String name =
                 named != null ? named.value() : CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_HYPHEN, parameter.getName());
         if (name.equals(Setting.SELF)) {
-            return of(parent, parameter.getParameterizedType())::apply;
+            Binding whole = of(parent, parameter.getParameterizedType());
+            return json -> whole.apply(json);
         }
         SchemaNode node = parent.child(parent.child(name) == null ? name.replaceFirst("s$", "") : name);
         if (node == null) {
