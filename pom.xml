@@ -46,17 +46,7 @@
     <module>workflow</module>
     <module>server/api</module>
     <module>server/plugins</module>
-    <module>server/features</module>
-    <module>server/features/approvals</module>
-    <module>server/features/loops</module>
-    <module>server/features/services</module>
-    <module>server/features/gitops</module>
-    <module>server/features/telemetry</module>
-    <module>server/features/rollouts</module>
-    <module>server/features/ci</module>
-    <module>server/features/alarms</module>
-    <module>server/features/roc</module>
-    <module>server/features/sims</module>
+    <module>server/features</module> <!-- Each feature is in a profile, below. -->
     <module>server/app</module>
     <module>adapters/adapter-kit</module>
     <module>adapters/git</module>
@@ -815,6 +805,11 @@
       <plugins>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -921,6 +916,58 @@
   </build>
 
   <profiles>
+    <!-- A feature is built if its folder exists. -->
+    <profile>
+      <id>approvals</id>
+      <activation><file><exists>server/features/approvals/pom.xml</exists></file></activation>
+      <modules><module>server/features/approvals</module></modules>
+    </profile>
+    <profile>
+      <id>loops</id>
+      <activation><file><exists>server/features/loops/pom.xml</exists></file></activation>
+      <modules><module>server/features/loops</module></modules>
+    </profile>
+    <profile>
+      <id>services</id>
+      <activation><file><exists>server/features/services/pom.xml</exists></file></activation>
+      <modules><module>server/features/services</module></modules>
+    </profile>
+    <profile>
+      <id>gitops</id>
+      <activation><file><exists>server/features/gitops/pom.xml</exists></file></activation>
+      <modules><module>server/features/gitops</module></modules>
+    </profile>
+    <profile>
+      <id>telemetry</id>
+      <activation><file><exists>server/features/telemetry/pom.xml</exists></file></activation>
+      <modules><module>server/features/telemetry</module></modules>
+    </profile>
+    <profile>
+      <id>rollouts</id>
+      <activation><file><exists>server/features/rollouts/pom.xml</exists></file></activation>
+      <modules><module>server/features/rollouts</module></modules>
+    </profile>
+    <profile>
+      <id>ci</id>
+      <activation><file><exists>server/features/ci/pom.xml</exists></file></activation>
+      <modules><module>server/features/ci</module></modules>
+    </profile>
+    <profile>
+      <id>alarms</id>
+      <activation><file><exists>server/features/alarms/pom.xml</exists></file></activation>
+      <modules><module>server/features/alarms</module></modules>
+    </profile>
+    <profile>
+      <id>roc</id>
+      <activation><file><exists>server/features/roc/pom.xml</exists></file></activation>
+      <modules><module>server/features/roc</module></modules>
+    </profile>
+    <profile>
+      <id>sims</id>
+      <activation><file><exists>server/features/sims/pom.xml</exists></file></activation>
+      <modules><module>server/features/sims</module></modules>
+    </profile>
+
     <profile>
       <id>has-tests</id>
       <activation>

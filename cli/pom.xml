@@ -80,7 +80,6 @@
         <!-- The commands of a feature are in server/features/NAME/cli, and are built here. Maven itself has no pattern for source folders. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
         <executions>
           <execution>
             <id>commands-of-the-features</id>

@@ -27,61 +27,11 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-approvals</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-loops</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-services</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-adapter-git</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-kubernetes</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-gitops</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-telemetry</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-rollouts</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-alarms</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-ci</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-roc</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>dev.trimtab</groupId>
-      <artifactId>trimtab-feature-sims</artifactId>
-      <version>${project.version}</version>
     </dependency>
     <!-- The models and adapters that come with the server. -->
     <dependency>
@@ -234,4 +184,118 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- The server has each feature whose folder exists. -->
+  <profiles>
+    <profile>
+      <id>approvals</id>
+      <activation><file><exists>../features/approvals/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-approvals</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>loops</id>
+      <activation><file><exists>../features/loops/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-loops</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>services</id>
+      <activation><file><exists>../features/services/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-services</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>gitops</id>
+      <activation><file><exists>../features/gitops/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-gitops</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>telemetry</id>
+      <activation><file><exists>../features/telemetry/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-telemetry</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>rollouts</id>
+      <activation><file><exists>../features/rollouts/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-rollouts</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>alarms</id>
+      <activation><file><exists>../features/alarms/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-alarms</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>ci</id>
+      <activation><file><exists>../features/ci/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-ci</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>roc</id>
+      <activation><file><exists>../features/roc/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-roc</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>sims</id>
+      <activation><file><exists>../features/sims/pom.xml</exists></file></activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.trimtab</groupId>
+          <artifactId>trimtab-feature-sims</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

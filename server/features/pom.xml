@@ -80,13 +80,14 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- A feature's commands are formatted here, and compiled in the module cli. -->
+        <!-- A feature's commands and product tests are formatted here, and compiled in the modules cli and test/fixtures. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <configuration>
           <java>
             <includes combine.children="append">
               <include>cli/src/*/java/**/*.java</include>
+              <include>product/src/test/java/**/*.java</include>
             </includes>
           </java>
         </configuration>

@@ -25,8 +25,6 @@ cd "$work/checkout"
 
 rm -r server/features/loops
 sed -i /LoopsFeature/d server/app/src/main/java/dev/trimtab/app/FeatureList.java
-sed -i '\|<module>server/features/loops<|d' pom.xml
-perl -0pi -e 's| *<dependency>\s*<groupId>[^\n]*\s*<artifactId>trimtab-feature-loops<.*?</dependency>\n||s' server/app/pom.xml test/sequences/pom.xml
 
 # This builds all modules with their tests. With CI set, a missing portal fails the build.
 CI=true TRIMTAB_DATA=$work/data TRIMTAB_REST_PORT=0 TRIMTAB_GNMI_PORT=0 ./trimtab up >"$work/server.log" 2>&1 &

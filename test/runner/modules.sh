@@ -18,10 +18,11 @@ modules() {
     done
 }
 
-# The source files of the tests of the module $1. The features' commands belong to the module cli.
+# The source files of the tests of the module $1. The features' commands belong to the module cli, their product tests to test/fixtures.
 test_sources() {
     find "$1/src/test/java" -name '*.java'
     [ "$1" != cli ] || find server/features -path '*/cli/src/test/java/*.java'
+    [ "$1" != test/fixtures ] || find server/features -path '*/product/src/test/java/*.java'
 }
 
 # The modules in which a test matches the regular expression $1.
