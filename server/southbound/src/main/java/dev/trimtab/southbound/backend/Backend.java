@@ -3,11 +3,15 @@ package dev.trimtab.southbound.backend;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.engine.schema.SchemaAction;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The connection to one target's backend.
@@ -66,8 +70,16 @@ public interface Backend extends AutoCloseable {
         return true;
     }
 
-    /** Something that a backend has in its configuration: a leaf, or a container or list entry as JSON. */
-    record Reading(Path path, Value value) {}
+    /**
+     * Something that a backend has in its configuration: a leaf, or a container or list entry as JSON.
+     *
+     * @param unreadable the nodes in it whose values could not be decoded, each with the reason. The value lacks them
+     */
+    record Reading(Path path, Value value, Map<Path, String> unreadable) {
+        public Reading(Path path, Value value) {
+            this(path, value, Map.of());
+        }
+    }
 
     /**
      * The backend's configuration at and below {@code at}; empty if nothing is there.
@@ -76,6 +88,30 @@ public interface Backend extends AutoCloseable {
      * @throws BackendUnavailableException when the backend did not answer or cannot now
      */
     List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException;
+
+    /** As {@link #read(Path)} for several places, in one exchange where the device allows it. The answer may have more. */
+    default List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
+        List<Reading> readings = new ArrayList<>();
+        for (Path place : places) {
+            readings.addAll(read(place));
+        }
+        return readings;
+    }
+
+    /**
+     * What the device's profile says about its configuration.
+     *
+     * @param removesUnseen whether a delete removes a node that the device does not show
+     * @param hashes whether the device stores the value of a leaf in another form, although the model does not say so
+     */
+    record Habits(boolean removesUnseen, Predicate<SchemaNode> hashes) {
+        public static final Habits STANDARD = new Habits(true, _ -> false);
+    }
+
+    /** The habits in this session. Does not block. */
+    default Habits habits() {
+        return Habits.STANDARD;
+    }
 
     /** Whether {@link #read} gives one value, in which each entry and each container with presence is configured, even an empty one. */
     default boolean readsExactly() {
