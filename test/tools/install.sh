@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [mkdocs]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -41,6 +41,7 @@ WITH_MKDOCS='Markdown==3.11.5 pymdown-extensions==14.0.1 Jinja2==3.1.6'
 OSMOCORE=1.7.0-3   # Debian 12's; its osmo-auc-gen judges Milenage
 NETCONFD=2.13-1    # Debian 12's; with it, the client that reads it for the tests:
 NCCLIENT=0.7.1
+TESTTOOL=10.0.2    # OpenDaylight's NETCONF server
 KEYCLOAK=26.7.3
 LDAP=7.0.6         # UnboundID's, from which Keycloak has its people
 
@@ -123,16 +124,19 @@ npm_install() {
 install_buf() { npm_install buf "@bufbuild/buf@$BUF"; }
 install_redocly() { npm_install redocly "@redocly/cli@$REDOCLY"; }
 
-# Jars from Maven Central into a folder: maven_copy NAME FOLDER GROUP:ARTIFACT:VERSION[:TYPE]...
+# Jars from Maven Central into a folder; the goal copy-dependencies also brings what they need:
+#   maven_copy NAME copy|copy-dependencies FOLDER GROUP:ARTIFACT:VERSION[:TYPE]...
 maven_copy() {
-    local name=$1 folder=$2 artifact group id version type items= locking
-    for artifact in "${@:3}"; do
+    local name=$1 goal=$2 folder=$3 artifact group id version type items= dependencies= locking
+    for artifact in "${@:4}"; do
         IFS=: read -r group id version type <<< "$artifact"
-        items+="<item><groupId>$group</groupId><artifactId>$id</artifactId><version>$version</version><type>${type:-jar}</type></item>"
+        items+="<dependency><groupId>$group</groupId><artifactId>$id</artifactId><version>$version</version><type>${type:-jar}</type></dependency>"
     done
+    [ "$goal" = copy ] || dependencies=$items
     cat > "$work/pom.xml" << POM
 <project>
   <modelVersion>4.0.0</modelVersion><groupId>dev.trimtab</groupId><artifactId>download</artifactId><version>1</version>
+  <dependencies>$dependencies</dependencies>
   <build><plugins><plugin>
     <artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
     <configuration><artifactItems>$items</artifactItems><stripVersion>true</stripVersion></configuration>
@@ -141,13 +145,13 @@ maven_copy() {
 POM
     mapfile -t locking < "$here/../../.mvn/maven.config" # the build may use the local repository at the same time
     (cd "$work" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${MAVEN_OPTS:-}" \
-        logged "$here/../../mvnw" -B -ntp "${locking[@]}" dependency:copy "-DoutputDirectory=$folder") ||
-        cannot "$name" "Maven did not get ${*:3}, see $log"
+        logged "$here/../../mvnw" -B -ntp "${locking[@]}" "dependency:$goal" ${dependencies:+-DincludeScope=runtime -Dmdep.prependGroupId=true} "-DoutputDirectory=$folder") ||
+        cannot "$name" "Maven did not get ${*:4}, see $log"
 }
 install_openapi-generator() {
     local folder=$tools/openapi-generator
     # shellcheck disable=SC2086 # lists
-    maven_copy openapi-generator "$folder" "org.openapitools:openapi-generator-cli:$OPENAPI_GENERATOR" $JAVA_OF_CLIENTS &&
+    maven_copy openapi-generator copy "$folder" "org.openapitools:openapi-generator-cli:$OPENAPI_GENERATOR" $JAVA_OF_CLIENTS &&
         pip_install openapi-generator $PYTHON_OF_CLIENTS && npm_install tsc "typescript@$TYPESCRIPT" || return 1
     # Each run is short: quick starts matter more than good code.
     printf '#!/bin/sh\nexec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "%s/openapi-generator-cli.jar" "$@"\n' \
@@ -277,6 +281,15 @@ install_netconfd() {
     runs netconfd "$folder/venv/bin/python" -c 'import ncclient.manager'
 }
 
+install_netconf-testtool() {
+    local folder=$tools/netconf-testtool
+    rm -rf "$folder"
+    maven_copy netconf-testtool copy-dependencies "$folder" "org.opendaylight.netconf:netconf-testtool:$TESTTOOL" || return 1
+    printf '#!/bin/sh\nexec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "%s/*" %s "$@"\n' \
+        "$folder" org.opendaylight.netconf.test.tool.Main > "$tools/bin/netconf-testtool"
+    chmod +x "$tools/bin/netconf-testtool"
+}
+
 # The packages are only unpacked, so that no root is needed.
 install_osmo-auc-gen() {
     need osmo-auc-gen apt-get || return 1
@@ -338,7 +351,7 @@ install_keycloak() {
     local kept=$cache/keycloak-$KEYCLOAK made=$work/keycloak
     if [ ! -d "$kept" ]; then
         say "keycloak $KEYCLOAK: downloading 170 MB"
-        maven_copy keycloak "$made" "org.keycloak:keycloak-quarkus-dist:$KEYCLOAK:tar.gz" "com.unboundid:unboundid-ldapsdk:$LDAP" &&
+        maven_copy keycloak copy "$made" "org.keycloak:keycloak-quarkus-dist:$KEYCLOAK:tar.gz" "com.unboundid:unboundid-ldapsdk:$LDAP" &&
             tar -xzf "$made/keycloak-quarkus-dist.tar.gz" -C "$made" && mv "$made/keycloak-$KEYCLOAK" "$made/home" &&
             rm "$made/keycloak-quarkus-dist.tar.gz" && first_start "$made/home" ||
             { cannot keycloak "it does not start, see $log"; return 1; }
@@ -397,6 +410,7 @@ version_of() {
         mkdocs) echo $MKDOCS ;;
         helm) echo $HELM ;;
         netconfd) echo $NETCONFD ;;
+        netconf-testtool) echo $TESTTOOL ;;
         osmo-auc-gen) echo $OSMOCORE ;;
         yanglint | chromium | prometheus | umoci) echo distribution ;;
     esac
@@ -419,11 +433,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | mkdocs) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd mkdocs"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd mkdocs gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

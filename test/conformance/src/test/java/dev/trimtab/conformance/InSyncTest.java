@@ -11,6 +11,8 @@ import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.fixtures.net.Relay;
 import dev.trimtab.fixtures.netconf.Ncclient;
 import dev.trimtab.fixtures.netconf.Netconfd;
+import dev.trimtab.fixtures.netconf.SimulatedDevice;
+import dev.trimtab.fixtures.netconf.Vendor;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.Notification;
@@ -28,6 +30,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -38,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -49,6 +54,7 @@ class InSyncTest {
     private static final long SEED = Long.getLong("trimtab.faults.seed", System.nanoTime());
     private static final int ROUNDS = Scale.of(7, 35);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Path YANG = Program.HOME.resolve("test/conformance/src/test/resources/device.yang");
     private static final List<Fault> FAULTS = List.of(Fault.values());
 
     @TempDir
@@ -122,21 +128,12 @@ class InSyncTest {
     void netconfd(String drift, boolean exclusive, String datastore) throws Exception {
         String name = "netconfd-" + drift + "-" + exclusive;
         Path files = Files.createDirectory(folder.resolve(name));
-        Files.copy(
-                Program.HOME.resolve("test/conformance/src/test/resources/device.yang"), files.resolve("device.yang"));
+        Files.copy(YANG, files.resolve("device.yang"));
         var configuration = new RandomConfiguration(random, name);
         Runnable change = () -> send(clients, "POST", "/api/v1/transactions", configuration.nextTransaction());
         try (var device = new Netconfd(Program.HOME, files, "--module=device", "--target=" + datastore);
                 var relay = Relay.to(device.port())) {
-            send(
-                    clients,
-                    "PUT",
-                    "/system/v1.0.x/system/system/credentials/credential/" + name + "/files",
-                    device.credentials(relay.port()).toString());
-            send(clients, "POST", "/api/v1/targets", """
-                    {"name": "%s", "model": "device", "version": "1.0.0", "connection": {"protocol": "netconf", "address": "127.0.0.1",
-                     "port": %d, "credentials": "%s", "request-timeout": 2, "drift": "%s", "exclusive": %s}}""".formatted(name, relay.port(), name, drift, exclusive));
-            awaitInSync(name);
+            addNetconfTarget(name, device.credentials(relay.port()), relay.port(), drift, exclusive);
             for (int round = 0; round < Scale.of(5, 20); round++) {
                 switch (round % 5) {
                     case 1 -> {
@@ -167,13 +164,58 @@ class InSyncTest {
                 change.run();
                 awaitInSync(name, round % 5 == 2 && drift.equals("report"));
                 try (Ncclient reader = device.client()) {
-                    assertThat(RandomConfiguration.content(reader))
+                    assertThat(RandomConfiguration.content(reader::read))
                             .as("%s after round %d, seed %d", name, round, SEED)
                             .isEqualTo(configuration.content());
                 }
             }
             send(clients, "DELETE", "/api/v1/targets/" + name, "");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "STANDARD")
+    void simulated(Vendor vendor) throws Exception {
+        String name = "simulated-" + vendor.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        var configuration = new RandomConfiguration(random, name);
+        Runnable change = () -> send(clients, "POST", "/api/v1/transactions", configuration.nextTransaction());
+        try (var device = new SimulatedDevice(vendor, Map.of("device", Files.readString(YANG)));
+                var relay = Relay.to(device.port())) {
+            addNetconfTarget(name, device.credentials(relay.port()), relay.port(), "correct", false);
+            String lock = Ncclient.LOCK.replace("candidate", "running");
+            for (int round = 0; round < Scale.of(4, 20); round++) {
+                change.run();
+                switch (round % 4) {
+                    case 1 -> relay.cut();
+                    case 2 -> device.restartEmpty();
+                    case 3 -> {
+                        await().atMost(TIMEOUT).until(() -> device.ask(lock).equals("<ok/>"));
+                        change.run();
+                        device.ask(lock.replace("lock>", "unlock>"));
+                    }
+                    default -> {}
+                }
+                change.run();
+                awaitInSync(name);
+
+                assertThat(RandomConfiguration.content(device::read))
+                        .as("%s after round %d, seed %d", name, round, SEED)
+                        .isEqualTo(configuration.content());
+            }
+            send(clients, "DELETE", "/api/v1/targets/" + name, "");
+        }
+    }
+
+    private static void addNetconfTarget(String name, JsonNode credentials, int port, String drift, boolean exclusive) {
+        send(
+                clients,
+                "PUT",
+                "/system/v1.0.x/system/system/credentials/credential/" + name + "/files",
+                credentials.toString());
+        send(clients, "POST", "/api/v1/targets", """
+                {"name": "%s", "model": "device", "version": "1.0.0", "connection": {"protocol": "netconf", "address": "127.0.0.1",
+                 "port": %d, "credentials": "%s", "request-timeout": 2, "drift": "%s", "exclusive": %s}}""".formatted(name, port, name, drift, exclusive));
+        awaitInSync(name);
     }
 
     private static void awaitState(String name, String words) {
@@ -273,7 +315,7 @@ class InSyncTest {
                 .addObject()
                 .put("file-name", "device.yang")
                 .put("implemented", true)
-                .put("text", Files.readString(Program.HOME.resolve("test/conformance/src/test/resources/device.yang")));
+                .put("text", Files.readString(YANG));
         send(to, "PUT", "/api/v1/models/device/1.0.0", model.toString());
     }
 

@@ -144,8 +144,14 @@ final class RandomConfiguration {
         return entries.entrySet().stream().map(Object::toString).toList();
     }
 
-    /** The same from what ncclient reads. */
-    static Content content(Ncclient device) throws IOException {
+    /** See {@link Ncclient#read}. */
+    @FunctionalInterface
+    interface Reader {
+        List<String> read(String datastore, String xpath) throws IOException;
+    }
+
+    /** The same from a NETCONF device. */
+    static Content content(Reader device) throws IOException {
         return new Content(
                 device.read("running", "//search"),
                 readPairs(device, "//server/address | //server/config/port"),
@@ -154,7 +160,7 @@ final class RandomConfiguration {
                         Lists.partition(device.read("running", "//prefix/ip-prefix | //prefix/masklength-range"), 2)));
     }
 
-    private static List<String> readPairs(Ncclient device, String xpath) throws IOException {
+    private static List<String> readPairs(Reader device, String xpath) throws IOException {
         return Lists.partition(device.read("running", xpath), 2).stream()
                 .map(pair -> String.join("=", pair))
                 .toList();
