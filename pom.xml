@@ -31,6 +31,7 @@
     <module>server/engine</module>
     <module>server/core</module>
     <module>server/store</module>
+    <module>server/claims</module>
     <module>server/reviews</module>
     <module>server/queries</module>
     <module>server/southbound</module>
@@ -443,6 +444,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-queries</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-claims</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,6 +18,10 @@
       <artifactId>trimtab-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-claims</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.bisnode.opa</groupId>
       <artifactId>opa-java-client</artifactId>
     </dependency>

@@ -46,10 +46,6 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-aether-2.0</artifactId>
       <scope>test</scope>

@@ -19,6 +19,10 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-claims</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-core</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound;
 
 import com.google.common.collect.Sets;
+import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
@@ -209,8 +210,7 @@ public final class BackendService {
 
     private DeviceConfiguration read(VisibleTarget target, String backend) {
         TargetSnapshot present = target.view().snapshot();
-        return backends.read(present.target(), backend)
-                .beside(transactions.claims().of(present), present);
+        return backends.read(present.target(), backend).beside(new ClaimIndex(transactions).of(present), present);
     }
 
     /** How far an import is, as a line for people; empty if the backend does not tell. For those who may import. */

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -154,7 +155,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 clock,
                 reportedLeavesMax,
                 observer,
-                transactions.claims()::of));
+                new ClaimIndex(transactions)::of));
     }
 
     /** The configurations of which backends may hold something. Known when the transaction service has started. */

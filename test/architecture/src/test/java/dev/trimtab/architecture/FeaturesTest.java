@@ -34,6 +34,7 @@ class FeaturesTest {
             "server/southbound/netconf",
             "server/southbound/adapters",
             "server/queries",
+            "server/claims",
             "server/reviews",
             "server/access",
             "server/cluster",
@@ -78,6 +79,7 @@ class FeaturesTest {
                     "dev.trimtab.api..",
                     "dev.trimtab.southbound..",
                     "dev.trimtab.queries..",
+                    "dev.trimtab.claims..",
                     "dev.trimtab.reviews..",
                     "dev.trimtab.access..",
                     "dev.trimtab.cluster..",
@@ -119,7 +121,16 @@ class FeaturesTest {
         assertThat(linesOf(
                         Pattern.compile("(/system/|\")(alarms|approvals|git|loops|services|telemetry|workflows)[/\"]"),
                         "server/core"))
-                .allMatch(line -> line.contains("Records.java"), "is a quota of the store");
+                .isEmpty();
+    }
+
+    /** A claim to mastership, in gNMI's arbitration, is the kernel's own. */
+    @ArchTest
+    static void kernelKnowsNoClaimsOfServices(JavaClasses unused) throws IOException {
+        assertThat(linesOf(Pattern.compile("(?i)\\bclaim|[a-z_](?-i:Claim|CLAIM)"), "server/core"))
+                .allMatch(
+                        line -> line.contains("ClientArbitration.java") || line.contains("Control.java"),
+                        "is about mastership");
     }
 
     @ArchTest

@@ -1,5 +1,9 @@
 package dev.trimtab.access.ownership;
 
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.ClaimChanges;
+import dev.trimtab.claims.ClaimIndex;
+import dev.trimtab.claims.Claims;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Action;
@@ -8,14 +12,10 @@ import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.ClaimIndex;
-import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.feed.TargetView;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.model.Path;
@@ -34,7 +34,7 @@ record ClaimProtection(ClaimIndex claims, Authorizer authorizer) {
     private record Hit(TargetId target, Path path, Claim claim) {}
 
     Verdict protect(Write write, Overrides overrides) {
-        Renderer renderer = claims.renderer().orElse(null);
+        Renderer renderer = claims.transactions().renderStates().renderer().orElse(null);
         List<Hit> hits = new ArrayList<>();
         for (TargetId target : write.named()) {
             if (renderer != null && renderer.concerns(write.system(), target)) {
@@ -47,8 +47,8 @@ record ClaimProtection(ClaimIndex claims, Authorizer authorizer) {
     /** At a place that the writer cannot read, a right guess gets the same answer as a wrong one. */
     private Stream<Hit> hits(Write write, TargetId target, Overrides overrides) {
         Optional<Candidate.Part> part = Optional.ofNullable(write.parts().get(target));
-        Optional<Rendered> rendered = part.flatMap(Candidate.Part::rendered);
-        List<Claim> overwritten = rendered.map(Rendered::overwritten).orElse(List.of());
+        Optional<ClaimChanges> rendered = part.flatMap(ClaimChanges::of);
+        List<Claim> overwritten = rendered.map(ClaimChanges::overwritten).orElse(List.of());
         List<Path> guesses = write.model(target)
                 .map(model -> UnreadableWrites.of(authorizer, write.command(), target, model))
                 .orElse(List.of());
@@ -59,7 +59,7 @@ record ClaimProtection(ClaimIndex claims, Authorizer authorizer) {
                 .or(() -> write.targets().find(target).map(TargetView::snapshot))
                 .map(claims::of)
                 .orElse(Claims.NONE);
-        Claims after = rendered.map(Rendered::claims).orElse(before);
+        Claims after = rendered.map(ClaimChanges::claims).orElse(before);
         List<Overrides.Entry> open = overrides.allowingWrites(target);
         Predicate<Claim> isProtected =
                 claim -> Overrides.covering(open, claim.node().path()).isEmpty();

@@ -1,14 +1,14 @@
 package dev.trimtab.access.ownership;
 
+import dev.trimtab.claims.ClaimIndex;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.RulePattern;
-import dev.trimtab.core.candidate.ClaimIndex;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -36,7 +36,7 @@ public final class Ownership {
 
     public Ownership(Kernel kernel, Supplier<List<OwnerSource>> sources) {
         this.overrides = new Overrides(kernel.store(), kernel.clock());
-        this.claims = kernel.transactions().claims();
+        this.claims = new ClaimIndex(kernel.transactions());
         this.reads = kernel.reads();
         this.authorizer = kernel.authorizer();
         this.sources = sources;

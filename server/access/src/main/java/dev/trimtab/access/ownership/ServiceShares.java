@@ -1,10 +1,10 @@
 package dev.trimtab.access.ownership;
 
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
-import dev.trimtab.core.port.render.RenderInput;
-import dev.trimtab.core.port.render.WithoutRendered;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.RenderInput;
+import dev.trimtab.claims.WithoutRendered;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;

@@ -2,7 +2,7 @@ package dev.trimtab.api.sequence;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;

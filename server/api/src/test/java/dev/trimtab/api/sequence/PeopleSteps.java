@@ -2,12 +2,12 @@ package dev.trimtab.api.sequence;
 
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.log.history.Transaction;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.core.runtime.controller.ControllerStatus;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.ConfirmedCommits;

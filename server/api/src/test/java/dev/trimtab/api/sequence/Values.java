@@ -2,7 +2,7 @@ package dev.trimtab.api.sequence;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;

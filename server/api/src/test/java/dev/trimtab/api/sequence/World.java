@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.access.identity.Account;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.claims.ClaimIndex;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Confirmation;
@@ -15,8 +18,6 @@ import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.TransactionCodec;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -240,7 +241,7 @@ public final class World implements AutoCloseable {
     }
 
     public Claims claims(TargetSnapshot snapshot) {
-        return platform().kernel().transactions().claims().of(snapshot);
+        return new ClaimIndex(platform().kernel().transactions()).of(snapshot);
     }
 
     /** The values that people own or share. */

@@ -11,7 +11,7 @@ import java.util.Locale;
 public enum Check {
     /** The policy lets the principal write there. */
     RIGHTS,
-    /** Values are allocated, services are rendered, and the result fits the model, its plugin, and the references between targets. */
+    /** Values are allocated and rendered, and the result fits the model, its plugin, and the references between targets. */
     MODEL,
     /** New settings of a feature can work. */
     SETTINGS,

@@ -15,7 +15,7 @@ import static dev.trimtab.core.authz.Source.Trait.INTERACTIVE;
 import static dev.trimtab.core.authz.Source.Trait.NO_ALLOCATION;
 import static dev.trimtab.core.authz.Source.Trait.PUBLIC_ERRORS;
 import static dev.trimtab.core.authz.Source.Trait.REQUESTS_APPROVAL;
-import static dev.trimtab.core.authz.Source.Trait.RESTORES_CLAIMS;
+import static dev.trimtab.core.authz.Source.Trait.RESTORES_RENDERED;
 import static dev.trimtab.core.authz.Source.Trait.RESTORES_SERVER;
 import static dev.trimtab.core.authz.Source.Trait.STOPS;
 import static dev.trimtab.core.authz.Source.Trait.UNATTENDED;
@@ -71,7 +71,7 @@ public enum Source {
     /** The plugin folder, and values that are adopted from a backend. */
     SERVER(has(PUBLIC_ERRORS)),
     /** Writes rendered values again, when their override has ended. They were checked when they were rendered. */
-    RENDERER(has(RESTORES_CLAIMS), RIGHTS, OWNERSHIP, APPROVAL),
+    RENDERER(has(RESTORES_RENDERED), RIGHTS, OWNERSHIP, APPROVAL),
     /** Pauses automation or removes an account, and does nothing else. */
     STOP(has(STOPS), MEMORY, OWNERSHIP, APPROVAL),
     /** Gives stored values their canonical form, which changes no value. */
@@ -100,7 +100,7 @@ public enum Source {
         /** Its errors are shown in a target's state, so they name nothing of other targets. */
         PUBLIC_ERRORS,
         /** It ends the overrides of the nodes that it names. */
-        RESTORES_CLAIMS,
+        RESTORES_RENDERED,
         /** It passes a lock unless that prevents the undo, and outlasts Git's value. */
         STOPS
     }

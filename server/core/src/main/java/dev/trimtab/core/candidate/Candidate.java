@@ -6,7 +6,7 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.Base;
 import dev.trimtab.core.log.RecordChange;
-import dev.trimtab.core.port.render.LazyClaims;
+import dev.trimtab.core.port.render.LazyRenderState;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
@@ -51,7 +51,7 @@ public record Candidate(
      * @param migrated whether the tree has another model than the target's present one
      * @param heapBytes what the tree does not share with the one that it builds on; 0 of a dry run, which nobody keeps
      * @param growth the bytes that it adds to the configuration; negative if it takes more away
-     * @param rendered empty unless it changes or overwrites the claims of services
+     * @param rendered empty unless it changes the renderer's state, or overwrites rendered values
      */
     public record Part(
             WorkingTree.BaseSnapshot baseSnapshot,
@@ -69,15 +69,14 @@ public record Candidate(
                     baseSnapshot, modification, tip, indexes, edits, migrated, heapBytes, growth, Optional.of(output));
         }
 
-        /** Its edits without the output of services. */
+        /** Its edits without the renderer's output. */
         public List<Edit> requestedEdits() {
             return rendered.map(Rendered::requested).orElse(edits);
         }
 
-        /** The claims on the configuration that it leads to. */
-        LazyClaims claims() {
-            return rendered.map(output -> LazyClaims.of(output.claims(), output.changed()))
-                    .orElse(baseSnapshot.claims());
+        /** The renderer's state for the configuration that it leads to. */
+        LazyRenderState renderState() {
+            return rendered.map(output -> LazyRenderState.of(output.state())).orElse(baseSnapshot.renderState());
         }
 
         /** The size of the configuration that it leads to. */
@@ -105,13 +104,13 @@ public record Candidate(
 
         /** The configuration that it builds on, without the transaction and time of that. */
         public TargetSnapshot before() {
-            return snapshot(base().revision(), baseSnapshot.snapshot()).with(baseSnapshot.claims());
+            return snapshot(base().revision(), baseSnapshot.snapshot()).with(baseSnapshot.renderState());
         }
 
         /** The configuration that it leads to, likewise. */
         public TargetSnapshot after() {
             return snapshot(baseSnapshot.nextRevision(), TreeEdits.after(modification))
-                    .with(claims());
+                    .with(renderState());
         }
 
         private TargetSnapshot snapshot(Revision revision, DataTreeSnapshot data) {

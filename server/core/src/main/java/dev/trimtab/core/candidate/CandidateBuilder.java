@@ -104,7 +104,7 @@ public final class CandidateBuilder {
         }
         byTarget.forEach((target, operations) -> attempt(target, () -> draft(target, operations)));
         Map<TargetId, Rendered> rendered =
-                trees.claims().renderer().map(this::render).orElse(Map.of());
+                trees.renderStates().renderer().map(this::render).orElse(Map.of());
         drafts.forEach((target, draft) -> {
             if (!target.equals(TargetId.SYSTEM)) {
                 attempt(target, () -> finish(draft));
@@ -208,7 +208,7 @@ public final class CandidateBuilder {
         mistakes.failIfAny();
         var workspace = new Workspace(pending.command(), systemBase, trees, targets, models, drafts, mistakes);
         try {
-            return memory.charging(() -> renderer.render(workspace));
+            return Map.copyOf(memory.charging(() -> renderer.render(workspace)));
         } catch (RecordChangedException | MistakesException e) {
             throw e;
         } catch (FailureException e) {

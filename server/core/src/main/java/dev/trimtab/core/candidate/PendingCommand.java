@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
  * @param abandoned whether nobody waits for the result any more
  * @param result gets the outcome, or a {@code FailureException}
  * @param parts gets what its candidate changes, before the result
- * @param dependencies gets the targets that a candidate with the output of services reads and changes
+ * @param dependencies gets the targets that a candidate with the renderer's output reads and changes
  * @param memory of the request that it is for
  * @param queuedAt as {@link System#nanoTime}
  */

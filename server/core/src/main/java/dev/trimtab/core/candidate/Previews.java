@@ -72,6 +72,6 @@ public final class Previews {
                         present.map(TargetSnapshot::transaction).orElse(0L),
                         present.map(TargetSnapshot::time).orElse(Instant.EPOCH),
                         after)
-                .with(part.claims());
+                .with(part.renderState());
     }
 }

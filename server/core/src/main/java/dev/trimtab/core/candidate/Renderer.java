@@ -1,6 +1,6 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.RenderState;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.TargetId;
@@ -11,27 +11,27 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
-/** Adds the output of services to a candidate before it is validated. Thread-safe. See ADR 110. */
+/** Adds derived values to a candidate before it is validated. Thread-safe. See ADR 110. */
 public interface Renderer {
-    /** Whether a service has instances on a target, or may read or write it. Asked for every command, so it must be quick. */
+    /** Whether it has inputs on a target, or may read or write it. Asked for every command, so it must be quick. */
     boolean concerns(@Nullable NormalizedNode system, TargetId target);
 
-    /** Whether two configurations of {@code system} give the same services the same targets. */
+    /** Whether two configurations of {@code system} mean the same to it. */
     boolean isSame(@Nullable NormalizedNode system, @Nullable NormalizedNode other);
 
     /**
      * Renders what a command makes necessary. It may be called several times for one command.
      *
-     * @return the targets whose claims change or are overwritten
+     * @return the targets whose state changes, or whose rendered values are overwritten
      * @throws dev.trimtab.engine.failure.FailureException if the command has to be refused
      */
-    Map<TargetId, Rendered> render(Workspace workspace);
+    Map<TargetId, ? extends Rendered> render(Workspace workspace);
 
     /** The leaves of a target's model that templates allocate. It does not fail. */
     Set<SchemaNode> allocatedLeaves(NormalizedNode system, TargetId target);
 
-    /** The claims on all targets that have any, from committed configurations. */
-    Map<TargetId, Claims> renderAll(Function<TargetId, Optional<Configuration>> committed);
+    /** The states of all targets that have rendered values, from committed configurations. */
+    Map<TargetId, RenderState> renderAll(Function<TargetId, Optional<Configuration>> committed);
 
     /** The whole tree of a target. */
     record Configuration(ServedModel served, NormalizedNode root) {

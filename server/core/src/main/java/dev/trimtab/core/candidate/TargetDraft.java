@@ -21,7 +21,7 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
-/** One target's change while its candidate is built: a migration, the command's steps, then the output of services. Not thread-safe. */
+/** One target's change while its candidate is built: a migration, the command's steps, then the renderer's output. Not thread-safe. */
 public final class TargetDraft {
     private final WorkingTree.BaseSnapshot baseSnapshot;
     private final LoadedModel model;
@@ -66,7 +66,7 @@ public final class TargetDraft {
         edits = null;
     }
 
-    /** Sets what services write after the steps, in place of what was set before. It may be run several times. */
+    /** Sets what the renderer writes after the steps, in place of what was set before. It may be run several times. */
     public void setOutput(Consumer<TreeDraft> writes) {
         output = writes;
         validated = null;

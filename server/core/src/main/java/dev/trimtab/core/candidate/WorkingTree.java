@@ -3,7 +3,7 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.log.Base;
 import dev.trimtab.core.log.Jumps;
 import dev.trimtab.core.log.Numbering;
-import dev.trimtab.core.port.render.LazyClaims;
+import dev.trimtab.core.port.render.LazyRenderState;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.TreeSize;
 import dev.trimtab.engine.validation.ConstraintIndexes;
@@ -45,7 +45,8 @@ public final class WorkingTree {
         this.target = target;
         this.revisions = jumps.revisions(target);
         this.served = served;
-        this.committed = baseSnapshot(served.model().newTree(), base, ConstraintIndexes.UNKNOWN, 0, LazyClaims.NONE);
+        this.committed =
+                baseSnapshot(served.model().newTree(), base, ConstraintIndexes.UNKNOWN, 0, LazyRenderState.NONE);
         this.top = committed;
     }
 
@@ -66,7 +67,7 @@ public final class WorkingTree {
         private final DataTreeSnapshot snapshot;
         private final @Nullable NormalizedNode root;
         private final long bytes;
-        private final LazyClaims claims;
+        private final LazyRenderState renderState;
         private volatile ConstraintIndexes indexes;
 
         private BaseSnapshot(
@@ -77,9 +78,9 @@ public final class WorkingTree {
                 @Nullable NormalizedNode root,
                 ConstraintIndexes indexes,
                 long bytes,
-                LazyClaims claims) {
+                LazyRenderState renderState) {
             this.bytes = bytes;
-            this.claims = claims;
+            this.renderState = renderState;
             this.data = data;
             this.base = base;
             this.tip = tip;
@@ -111,8 +112,8 @@ public final class WorkingTree {
             return bytes;
         }
 
-        LazyClaims claims() {
-            return claims;
+        LazyRenderState renderState() {
+            return renderState;
         }
 
         public WorkingTree tree() {
@@ -164,11 +165,11 @@ public final class WorkingTree {
     /** Puts the candidate of {@code append} on top; the next modification builds on it. */
     synchronized void stack(UUID append, Candidate.Part part) {
         Base next = next(top.base, append);
-        // A part may change only claims, and the library's candidate for no change has no data.
+        // A part may change only the renderer's state, and the library's candidate for no change has no data.
         NormalizedNode changed = part.tip().getRootNode().dataAfter();
         NormalizedNode root = changed == null ? part.baseSnapshot().root : changed;
         top = root != null && beginsNewTree(next)
-                ? baseSnapshot(served.model().newTree(root), next, part.indexes(), part.bytes(), part.claims())
+                ? baseSnapshot(served.model().newTree(root), next, part.indexes(), part.bytes(), part.renderState())
                 : new BaseSnapshot(
                         part.baseSnapshot().data,
                         next,
@@ -177,7 +178,7 @@ public final class WorkingTree {
                         root,
                         part.indexes(),
                         part.bytes(),
-                        part.claims());
+                        part.renderState());
     }
 
     private static boolean beginsNewTree(Base base) {
@@ -186,13 +187,13 @@ public final class WorkingTree {
 
     /** The tree as it is now. Its own tip would move on with the next commit; that of an idle change stays. */
     private BaseSnapshot baseSnapshot(
-            DataTree tree, Base base, ConstraintIndexes indexes, long bytes, LazyClaims claims) {
+            DataTree tree, Base base, ConstraintIndexes indexes, long bytes, LazyRenderState renderState) {
         DataTreeSnapshot snapshot = tree.takeSnapshot();
         DataTreeModification idle = snapshot.newModification();
         idle.ready();
         try {
             NormalizedNode root = snapshot.readNode(YangInstanceIdentifier.of()).orElse(null);
-            return new BaseSnapshot(tree, base, tree.prepare(idle), snapshot, root, indexes, bytes, claims);
+            return new BaseSnapshot(tree, base, tree.prepare(idle), snapshot, root, indexes, bytes, renderState);
         } catch (DataValidationFailedException e) {
             throw new IllegalStateException("a change of nothing does not fit target " + target, e);
         }
@@ -210,13 +211,13 @@ public final class WorkingTree {
 
     /** Commits a part that was built on the committed state; what is stacked above it stays. */
     public TargetSnapshot commit(UUID append, Candidate.Part part, long transaction, Instant time) {
-        advance(append, part.baseSnapshot(), part.tip(), part.indexes(), part.bytes(), part.claims());
+        advance(append, part.baseSnapshot(), part.tip(), part.indexes(), part.bytes(), part.renderState());
         return snapshot(transaction, time);
     }
 
-    /** The same for a stored change, which is valid. Its indexes and its size are found out here, and changed claims when they are needed. */
+    /** The same for a stored change, which is valid. Its indexes and its size are found out here, and a changed state of the renderer when it is needed. */
     public TargetSnapshot replay(
-            UUID append, DataTreeCandidateTip change, boolean changesClaims, long transaction, Instant time) {
+            UUID append, DataTreeCandidateTip change, boolean isRendered, long transaction, Instant time) {
         BaseSnapshot builtOn = committed;
         ConstraintIndexes indexes = served.validator().follow(builtOn.indexes, change);
         advance(
@@ -225,7 +226,7 @@ public final class WorkingTree {
                 change,
                 indexes,
                 builtOn.bytes + TreeSize.growth(change),
-                changesClaims ? new LazyClaims() : builtOn.claims);
+                isRendered ? new LazyRenderState() : builtOn.renderState);
         return snapshot(transaction, time);
     }
 
@@ -235,7 +236,7 @@ public final class WorkingTree {
             DataTreeCandidateTip candidate,
             ConstraintIndexes after,
             long bytes,
-            LazyClaims claims) {
+            LazyRenderState renderState) {
         Base next = next(committed.base, append);
         boolean isTop = top == committed || top.base.equals(next);
         if (!builtOn.base.equals(committed.base)) {
@@ -250,7 +251,7 @@ public final class WorkingTree {
                 next,
                 after,
                 bytes,
-                claims);
+                renderState);
         if (isTop) {
             top = committed;
         }
@@ -271,6 +272,6 @@ public final class WorkingTree {
                 committed.snapshot,
                 committed.indexes,
                 committed.bytes,
-                committed.claims);
+                committed.renderState);
     }
 }

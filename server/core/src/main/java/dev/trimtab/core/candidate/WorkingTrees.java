@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The trees of all targets in the hands of the committer, which alone changes them; others may look at the same time. */
 public final class WorkingTrees {
@@ -27,21 +28,21 @@ public final class WorkingTrees {
 
     private final AtomicLong appends = new AtomicLong();
     private final Jumps jumps;
-    private final ClaimIndex claims;
+    private final RenderStates renderStates;
     private volatile long term;
 
-    public WorkingTrees(Jumps jumps) {
+    public WorkingTrees(Jumps jumps, Supplier<Optional<Renderer>> renderer) {
         this.jumps = jumps;
-        this.claims = new ClaimIndex(this);
+        this.renderStates = new RenderStates(this, renderer);
     }
 
     private WorkingTrees(WorkingTrees original) {
         this.jumps = original.jumps;
-        this.claims = original.claims;
+        this.renderStates = original.renderStates;
     }
 
-    public ClaimIndex claims() {
-        return claims;
+    public RenderStates renderStates() {
+        return renderStates;
     }
 
     /** Commits one transaction to its trees. {@link #frozenBetweenTransactions} sees all of it or nothing. */

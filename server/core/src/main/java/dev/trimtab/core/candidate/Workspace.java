@@ -4,7 +4,7 @@ import com.google.common.collect.Maps;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Base;
-import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.RenderState;
 import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.List;
@@ -58,10 +58,10 @@ public final class Workspace {
         return baseSnapshot(target).map(Renderer.Configuration::of);
     }
 
-    public Claims claimsBefore(TargetId target) {
+    public RenderState stateBefore(TargetId target) {
         return baseSnapshot(target)
-                .map(baseSnapshot -> trees.claims().of(target, baseSnapshot.claims()))
-                .orElse(Claims.NONE);
+                .map(baseSnapshot -> trees.renderStates().of(target, baseSnapshot.renderState()))
+                .orElse(RenderState.NONE);
     }
 
     private Optional<WorkingTree.BaseSnapshot> baseSnapshot(TargetId target) {

@@ -18,7 +18,7 @@ import java.util.Map;
  * @param effects what it does that an undo cannot repair; empty in the answer to a repeated request
  * @param isUndo whether it takes a transaction back; false in the answer to a repeated request
  * @param objections of a dry run: why the same command would not be committed as it is
- * @param hidden the targets that only services changed, and of which the principal may not read all. Never shown; for waiting.
+ * @param hidden the targets that only the renderer changed, and of which the principal may not read all. Never shown; for waiting.
  *     Those of which they may read nothing are not in {@code targets}
  */
 public record CommitResult(

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * @param edits smallest form, deletes first, each with what was there before; of a target that was migrated, those that lead from
  *     nothing to its new configuration
  * @param migrated empty where the target kept its model
- * @param requested what the command itself asked for, if it changed the claims of services here; there may then be no edits at all
- * @param sharesBefore the claimed nodes in which people gained or lost a share, each with whether they had one; for an undo alone
+ * @param requested what the command itself asked for, if it changed the renderer's state here; there may then be no edits at all
+ * @param sharesBefore the rendered nodes in which people gained or lost a share, each with whether they had one; for an undo alone
  */
 public record TargetChange(
         ModelId model,
@@ -44,12 +44,12 @@ public record TargetChange(
         this(model, revision, edits, migrated, requested, Map.of());
     }
 
-    /** A change in which services have no part. */
+    /** A change in which the renderer has no part. */
     public TargetChange(ModelId model, Revision revision, List<Edit> edits, Optional<Migrated> migrated) {
         this(model, revision, edits, migrated, Optional.empty());
     }
 
-    /** Its edits without the output of services. */
+    /** Its edits without the renderer's output. */
     public List<Edit> requestedEdits() {
         return requested.orElse(edits);
     }
@@ -64,8 +64,8 @@ public record TargetChange(
         return migrated.isEmpty() && requested.isPresent() && edits.isEmpty();
     }
 
-    /** Tests whether a node that it changes is the output of services: the command asked for nothing at, above or below it. */
-    public Predicate<Path> serviceOutput() {
+    /** Tests whether a node that it changes is the renderer's output: the command asked for nothing at, above or below it. */
+    public Predicate<Path> rendered() {
         if (requested.isEmpty() || migrated.isPresent()) {
             return _ -> false;
         }

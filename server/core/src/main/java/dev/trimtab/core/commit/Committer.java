@@ -5,9 +5,10 @@ import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Catalogs;
-import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Previews;
+import dev.trimtab.core.candidate.RenderStates;
+import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.WorkingTree;
 import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.command.CommitResult;
@@ -90,10 +91,11 @@ public final class Committer {
             Targets targets,
             InstantSource clock,
             IdempotencyKeys keys,
-            TransactionSettings settings) {
+            TransactionSettings settings,
+            Supplier<Optional<Renderer>> renderer) {
         this.store = store;
         this.settings = settings;
-        this.trees = new WorkingTrees(store.jumps());
+        this.trees = new WorkingTrees(store.jumps(), renderer);
         this.locks = new TargetLocks(trees);
         this.patience = settings.patience();
         this.queue = new CommandQueue(settings.queueMax());
@@ -120,8 +122,8 @@ public final class Committer {
     }
 
     /** For any thread. */
-    public ClaimIndex claims() {
-        return trees.claims();
+    public RenderStates renderStates() {
+        return trees.renderStates();
     }
 
     /** Previews of commands on these trees; for any thread. */
@@ -253,7 +255,8 @@ public final class Committer {
         batch.builder().slow().ifPresent(pending -> {
             Map<TargetId, WorkingTree.BaseSnapshot> bases = new HashMap<>();
             for (TargetId target : locks.wanted(pending)) {
-                if (locks.areFree(Set.of(target))) { // services may have led it to the target of another slow command
+                if (locks.areFree(
+                        Set.of(target))) { // the renderer may have led it to the target of another slow command
                     trees.find(target).ifPresent(tree -> bases.put(target, tree.baseSnapshot()));
                 }
             }
@@ -332,7 +335,7 @@ public final class Committer {
         });
     }
 
-    /** The targets that only services change may not have been locked. */
+    /** The targets that only the renderer changes may not have been locked. */
     private boolean mayWriteOutput(Built built) {
         return locks.areFree(built.candidate().parts().keySet())
                 && built.candidate().parts().values().stream()

@@ -32,7 +32,7 @@ record SlowBuild(
 
     /** Whether its targets are as they were. One that got another model has another tree, perhaps at the same revision. */
     boolean isCurrent(WorkingTrees trees) {
-        boolean hasSameTemplates = trees.claims().renderer().stream()
+        boolean hasSameTemplates = trees.renderStates().renderer().stream()
                 .allMatch(by -> by.isSame(
                         system.root(),
                         trees.require(TargetId.SYSTEM).committed().root()));

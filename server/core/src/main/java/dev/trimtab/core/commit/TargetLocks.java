@@ -42,7 +42,7 @@ final class TargetLocks {
         };
     }
 
-    /** The targets that a command may change. Those of services' output are known from its last attempt. */
+    /** The targets that a command may change. Those of the renderer's output are known from its last attempt. */
     Set<TargetId> wanted(PendingCommand pending) {
         Command command = pending.command();
         Set<TargetId> wanted = new HashSet<>(command.dryRun() ? Set.of() : pending.dependencies());

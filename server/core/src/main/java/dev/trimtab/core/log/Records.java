@@ -6,54 +6,27 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
 
 /** The records of the store by their keys. Not thread-safe. */
 final class Records {
     static final int KEY_CHARS_MAX = 500;
     static final int VALUE_BYTES_MAX = 1 << 20;
-    private static final int LEDGER_ENTRY_BYTES_MAX = 16 << 20;
 
-    /** Each kind of record has its own quota, so that none can take the room of another. All are on the heap, and in each snapshot. */
-    enum Quota {
-        CHANGE_SETS("change-sets/", "change sets", 32),
-        WORKFLOWS("workflows/", "workflow instances", 64),
-        /** Adapters' objects follow from the configuration, which has its own bounds. Refusing it would orphan objects. */
-        LEDGERS("ledgers/", "ledgers", Long.MAX_VALUE >> 21),
-        PROVIDER_SESSIONS("provider-sessions/", "sessions of the identity provider", 128),
-        SERVICES("services/", "values that people share with services", 128),
-        OTHERS("", "accounts, sessions and other records", 64);
-
-        private final String prefix;
-        private final String what;
-        private final long bytesMax;
-
-        Quota(String prefix, String what, long mebibytes) {
-            this.prefix = prefix;
-            this.what = what;
-            this.bytesMax = mebibytes << 20;
-        }
-
-        static Quota of(String key) {
-            return Arrays.stream(values())
-                    .filter(quota -> key.startsWith(quota.prefix))
-                    .findFirst()
-                    .orElseThrow();
-        }
-
-        int valueBytesMax() {
-            return this == LEDGERS ? LEDGER_ENTRY_BYTES_MAX : VALUE_BYTES_MAX;
-        }
-    }
+    private static final List<RecordQuota> QUOTAS =
+            ServiceLoader.load(RecordQuota.class, RecordQuota.class.getClassLoader()).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .toList();
+    private static final RecordQuota OTHERS = new RecordQuota("", "accounts, sessions and other records", 64);
 
     private final NavigableMap<String, StoredRecord> records = new TreeMap<>();
-    private final Map<Quota, Long> bytes = new EnumMap<>(Quota.class);
+    private final Map<RecordQuota, Long> bytes = new HashMap<>();
     private long version;
 
     /**
@@ -61,10 +34,10 @@ final class Records {
      * other bounds and must come to the same state. Several writers at a time may therefore exceed a quota a little.
      */
     void checkBounds(List<RecordChange> changes) {
-        Map<Quota, Long> growth = new EnumMap<>(Quota.class);
+        Map<RecordQuota, Long> growth = new HashMap<>();
         for (RecordChange change : changes) {
             int size = change.value().map(value -> value.length).orElse(0);
-            int sizeMax = Quota.of(change.key()).valueBytesMax();
+            int sizeMax = quota(change.key()).valueBytesMax();
             if (change.key().length() > KEY_CHARS_MAX || size > sizeMax) {
                 throw new Failure.Malformed(
                                 Path.ROOT,
@@ -75,12 +48,12 @@ final class Records {
             }
             long before =
                     find(change.key()).map(record -> record.value().length).orElse(0);
-            growth.merge(Quota.of(change.key()), size - before, Long::sum);
+            growth.merge(quota(change.key()), size - before, Long::sum);
         }
         growth.forEach((quota, more) -> {
-            if (more > 0 && bytes.getOrDefault(quota, 0L) + more > quota.bytesMax) {
+            if (more > 0 && bytes.getOrDefault(quota, 0L) + more > quota.bytesMax()) {
                 throw new Failure.Throttled(
-                                "the store has no room for more " + quota.what + ": at most " + quota.bytesMax
+                                "the store has no room for more " + quota.what() + ": at most " + quota.bytesMax()
                                         + " bytes together",
                                 Duration.ofMinutes(1))
                         .asException();
@@ -111,16 +84,20 @@ final class Records {
         version = Math.max(version, least);
     }
 
+    private static RecordQuota quota(String key) {
+        return QUOTAS.stream().filter(quota -> quota.covers(key)).findFirst().orElse(OTHERS);
+    }
+
     private void put(StoredRecord record) {
         remove(record.key());
         records.put(record.key(), record);
-        bytes.merge(Quota.of(record.key()), (long) record.value().length, Long::sum);
+        bytes.merge(quota(record.key()), (long) record.value().length, Long::sum);
     }
 
     private void remove(String key) {
         StoredRecord before = records.remove(key);
         if (before != null) {
-            bytes.merge(Quota.of(key), (long) -before.value().length, Long::sum);
+            bytes.merge(quota(key), (long) -before.value().length, Long::sum);
         }
     }
 

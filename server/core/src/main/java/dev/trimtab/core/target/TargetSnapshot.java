@@ -1,6 +1,6 @@
 package dev.trimtab.core.target;
 
-import dev.trimtab.core.port.render.LazyClaims;
+import dev.trimtab.core.port.render.LazyRenderState;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
@@ -24,7 +24,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
  * @param time when that transaction was committed
  * @param indexes what validation knows about the tree
  * @param bytes its size, as {@link dev.trimtab.engine.tree.TreeSize} has it; 0 for one that was never the present configuration
- * @param claims of services; {@code ClaimIndex} resolves them
+ * @param renderState what the renderer knows about it; {@code RenderStates} resolves it
  */
 public record TargetSnapshot(
         TargetId target,
@@ -35,7 +35,7 @@ public record TargetSnapshot(
         DataTreeSnapshot intended,
         ConstraintIndexes indexes,
         long bytes,
-        LazyClaims claims) {
+        LazyRenderState renderState) {
 
     /** A configuration of which validation knows nothing yet. */
     public TargetSnapshot(
@@ -45,10 +45,19 @@ public record TargetSnapshot(
             long transaction,
             Instant time,
             DataTreeSnapshot intended) {
-        this(target, served, revision, transaction, time, intended, ConstraintIndexes.UNKNOWN, 0, LazyClaims.UNKNOWN);
+        this(
+                target,
+                served,
+                revision,
+                transaction,
+                time,
+                intended,
+                ConstraintIndexes.UNKNOWN,
+                0,
+                LazyRenderState.UNKNOWN);
     }
 
-    public TargetSnapshot with(LazyClaims known) {
+    public TargetSnapshot with(LazyRenderState known) {
         return new TargetSnapshot(target, served, revision, transaction, time, intended, indexes, bytes, known);
     }
 

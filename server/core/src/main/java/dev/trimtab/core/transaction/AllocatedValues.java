@@ -4,7 +4,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.candidate.ClaimIndex;
+import dev.trimtab.core.candidate.RenderStates;
 import dev.trimtab.core.command.Allocated;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
@@ -45,7 +45,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
  * edits, so a request that is repeated with its idempotency key gets the same answer. A value that was kept is in no edit, and is
  * taken from the target.
  */
-record AllocatedValues(Models models, Targets targets, Authorizer authorizer, ClaimIndex claims) {
+record AllocatedValues(Models models, Targets targets, Authorizer authorizer, RenderStates renderStates) {
 
     List<Allocated> of(Command command, Map<TargetId, TargetChange> changes) {
         Map<TargetId, Values> byTarget = new HashMap<>();
@@ -70,7 +70,8 @@ record AllocatedValues(Models models, Targets targets, Authorizer authorizer, Cl
         NormalizedNode system = targets.require(TargetId.SYSTEM).snapshot().root();
         List<Allocated> found = new ArrayList<>();
         new TreeMap<>(changes).forEach((target, change) -> {
-            Set<SchemaNode> leaves = claims.renderer()
+            Set<SchemaNode> leaves = renderStates
+                    .renderer()
                     .map(renderer -> renderer.allocatedLeaves(system, target))
                     .orElse(Set.of());
             if (!leaves.isEmpty() && change.migrated().isEmpty()) {

@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * The command that undoes a transaction: what the transaction changed is as it was before, whatever else has changed since.
  *
  * <p>It is refused where something that the transaction changed has another value by now: undo the later transaction first. A target
- * that was migrated has changed as a whole. The output of services is not undone but rendered again, since others may share it by now.
+ * that was migrated has changed as a whole. The renderer's output is not undone but rendered again, since others may share it by now.
  */
 final class Rollback {
     private static final Logger log = LoggerFactory.getLogger(Rollback.class);
@@ -207,7 +207,7 @@ final class Rollback {
         if (present != null
                 && change.migrated().isEmpty()
                 && present.model().id().equals(change.model())) {
-            change.edits().forEach(edit -> findErased(edit, present)); // the output of services would be rendered again
+            change.edits().forEach(edit -> findErased(edit, present)); // the renderer's output would be rendered again
         }
         if (change.isOnlyRendered()) {
             return;
@@ -247,7 +247,7 @@ final class Rollback {
         undo(target, Stream.concat(puts, deletes), Optional.of(present));
     }
 
-    /** Whether services wrote at the same place in the same transaction, and all of that place is as they left it. */
+    /** Whether the renderer wrote at the same place in the same transaction, and all of that place is as it left it. */
     private static boolean isStillAsRendered(Edit requested, TargetChange change, TargetSnapshot present) {
         return change.requested().isPresent()
                 && (present.revision().equals(change.revision())

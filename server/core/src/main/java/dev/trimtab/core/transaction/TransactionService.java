@@ -9,9 +9,10 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Attempt;
 import dev.trimtab.core.candidate.Catalogs;
-import dev.trimtab.core.candidate.ClaimIndex;
 import dev.trimtab.core.candidate.OtherVersion;
 import dev.trimtab.core.candidate.PendingCommand;
+import dev.trimtab.core.candidate.RenderStates;
+import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.Stopwatch;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -74,6 +75,7 @@ public final class TransactionService implements AutoCloseable {
     private final CommandAudit audit;
     private final TransactionSettings settings;
     private final Committer committer;
+    private volatile Optional<Renderer> renderer = Optional.empty();
     private final CommitThread queue;
     private final ConfirmedCommits confirmedCommits;
     private final ClientArbitration arbitration;
@@ -117,8 +119,9 @@ public final class TransactionService implements AutoCloseable {
                 targets,
                 clock,
                 new IdempotencyKeys(settings.idempotencyKeysMax()),
-                settings);
-        this.visible = new VisibleResults(models, targets, authorizer, store.jumps(), committer.claims());
+                settings,
+                () -> renderer);
+        this.visible = new VisibleResults(models, targets, authorizer, store.jumps(), committer.renderStates());
         this.failures = visible.failures();
         this.queue = new CommitThread(committer, settings);
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
@@ -199,14 +202,14 @@ public final class TransactionService implements AutoCloseable {
     /** Connects delivery and the features, before the first command of a client. */
     public void extend(CommitPorts ports) {
         admission().extend(ports.checks(), ports.stops());
-        ports.renderer().ifPresent(claims()::renderWith);
+        renderer = ports.renderer().or(() -> renderer);
         ports.effects().ifPresent(effects::askOf);
         observers.addAll(ports.observers());
     }
 
-    /** The claims of rendered values on all targets. */
-    public ClaimIndex claims() {
-        return committer.claims();
+    /** What the renderer knows about its values on all targets. */
+    public RenderStates renderStates() {
+        return committer.renderStates();
     }
 
     /** The checks that every command has to pass. */

@@ -38,7 +38,7 @@ record VisibleFailures(Authorizer authorizer) {
             "(.*?: it (?:is taken|overlaps|is not in|is the network or broadcast address of))(?: \\S+)? at (/.*)",
             Pattern.DOTALL);
 
-    /** A hidden target that only the command's services reach is not named: the command's first target stands in. */
+    /** A hidden target that only the renderer reaches is not named: the command's first target stands in. */
     FailureException of(Command command, FailureException thrown) {
         if (thrown instanceof MistakesException all) {
             return new MistakesException(of(command, all.failure()), of(command, all.mistakes()));

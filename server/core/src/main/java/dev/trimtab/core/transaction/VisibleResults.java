@@ -3,7 +3,7 @@ package dev.trimtab.core.transaction;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.candidate.ClaimIndex;
+import dev.trimtab.core.candidate.RenderStates;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -23,10 +23,10 @@ final class VisibleResults {
     private final AllocatedValues allocated;
     private final VisibleFailures failures;
 
-    VisibleResults(Models models, Targets targets, Authorizer authorizer, Jumps jumps, ClaimIndex claims) {
+    VisibleResults(Models models, Targets targets, Authorizer authorizer, Jumps jumps, RenderStates renderStates) {
         this.changes = new VisibleChanges(models, authorizer);
         this.dryRuns = new DryRunChanges(changes, targets, authorizer, jumps);
-        this.allocated = new AllocatedValues(models, targets, authorizer, claims);
+        this.allocated = new AllocatedValues(models, targets, authorizer, renderStates);
         this.failures = new VisibleFailures(authorizer);
     }
 

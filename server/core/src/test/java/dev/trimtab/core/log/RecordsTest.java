@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.trimtab.engine.failure.FailureException;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class RecordsTest {
     private final byte[] mebibyte = new byte[Records.VALUE_BYTES_MAX];
 
-    @ParameterizedTest
-    @CsvSource({"change-sets/, 32, change sets", "workflows/, 64, workflow instances"})
-    void oneKindOfRecordsCannotTakeTheRoomOfAccountsAndLogouts(String prefix, int mebibytes, String what) {
+    @Test
+    void oneKindOfRecordsCannotTakeTheRoomOfAccountsAndLogouts() {
+        String prefix = "samples/";
         var records = new Records();
-        for (int i = 0; i < mebibytes; i++) {
+        for (int i = 0; i < 4; i++) {
             List<RecordChange> change = List.of(RecordChange.create(prefix + i, mebibyte));
             records.checkBounds(change);
             records.change(change);
@@ -24,7 +23,7 @@ class RecordsTest {
 
         assertThatExceptionOfType(FailureException.class)
                 .isThrownBy(() -> records.checkBounds(oneMore))
-                .withMessageContaining("no room for more " + what);
+                .withMessageContaining("no room for more samples");
         assertThatNoException()
                 .isThrownBy(() -> records.checkBounds(List.of(
                         RecordChange.create("accounts/by-name/ann", mebibyte),

@@ -29,6 +29,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -93,7 +94,8 @@ class GivenUpCommandsTest {
                 new Targets(new ChangeFeed(100)),
                 Clock.systemUTC(),
                 new IdempotencyKeys(0),
-                TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)));
+                TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)),
+                Optional::empty);
         PendingCommand pen = pending(ADD_PEN, leavesAfter(1));
         PendingCommand order = pending(ORDER_PEN, () -> false);
 

@@ -34,6 +34,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -109,7 +110,8 @@ class IdempotencyTest {
                 new Targets(new ChangeFeed(100)),
                 Clock.systemUTC(),
                 new IdempotencyKeys(10),
-                TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)));
+                TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)),
+                Optional::empty);
         PendingCommand first = pending();
         PendingCommand second = pending();
 

@@ -32,6 +32,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -130,7 +131,8 @@ class LateCommitTest {
                 new Targets(new ChangeFeed(100)),
                 Clock.systemUTC(),
                 new IdempotencyKeys(0),
-                TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)));
+                TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)),
+                Optional::empty);
     }
 
     @Test

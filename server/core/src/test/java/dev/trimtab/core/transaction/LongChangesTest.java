@@ -29,6 +29,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -153,9 +154,8 @@ class LongChangesTest {
                 new Targets(new ChangeFeed(100)),
                 Clock.systemUTC(),
                 new IdempotencyKeys(0),
-                TransactionSettings.DEFAULT
-                        .withPatience(Duration.ofMillis(1))
-                        .withCommitTimeout(Duration.ofMinutes(1)));
+                TransactionSettings.DEFAULT.withPatience(Duration.ofMillis(1)).withCommitTimeout(Duration.ofMinutes(1)),
+                Optional::empty);
         PendingCommand large = pending(slow(() -> false), price(ROME, "pen"));
         PendingCommand both = pending(() -> false, price(ROME, "ink"), price(OSLO, "ink"));
         PendingCommand behind = pending(() -> false, price(OSLO, "pen"));

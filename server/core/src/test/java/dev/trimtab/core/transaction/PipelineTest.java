@@ -30,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -66,7 +67,8 @@ class PipelineTest {
             new Targets(new ChangeFeed(100)),
             Clock.systemUTC(),
             new IdempotencyKeys(10),
-            TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)));
+            TransactionSettings.DEFAULT.withPatience(Duration.ofMinutes(1)),
+            Optional::empty);
 
     /** Of a change of the shop, the first time: waits until the next change is being built, and then perhaps refuses. */
     private List<CommitOutcome> write(List<Append> batch) {

@@ -62,7 +62,7 @@ final class BlameSearch {
     boolean look(long transaction, TargetChange change) {
         LoadedModel model = models.require(change.model()).model();
         Map<Path, String> carriedOver = change.migrated().map(this::before).orElse(Map.of());
-        Predicate<Path> isOutput = change.serviceOutput();
+        Predicate<Path> isOutput = change.rendered();
         int openBefore = open.size();
         for (Edit edit : change.edits()) {
             if (edit instanceof Edit.Put put && !Annotations.isAt(put.path())) {
@@ -90,7 +90,8 @@ final class BlameSearch {
 
     private static Map<Path, String> leaves(LoadedModel model, Instance at, String json) {
         Map<Path, String> leaves = new HashMap<>();
-        @Nullable NormalizedNode node =
+        @Nullable
+        NormalizedNode node =
                 JsonReader.readAnnotated(model, at, json.getBytes(UTF_8), true).node();
         if (node != null) {
             Leaves.texts(at, node, STORED, Visibility.ALL, leaves::put);

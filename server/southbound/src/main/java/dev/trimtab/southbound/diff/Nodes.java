@@ -2,7 +2,7 @@ package dev.trimtab.southbound.diff;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;

@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.diff;
 
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;

@@ -2,8 +2,8 @@ package dev.trimtab.southbound.diff;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;

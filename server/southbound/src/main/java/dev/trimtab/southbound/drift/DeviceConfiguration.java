@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;

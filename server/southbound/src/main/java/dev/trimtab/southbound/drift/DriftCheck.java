@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.drift;
 
 import com.google.common.collect.Iterables;
-import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;

@@ -1,9 +1,9 @@
 package dev.trimtab.southbound.reconcile;
 
+import dev.trimtab.claims.Claims;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.CommittedTransaction;
-import dev.trimtab.core.port.render.Claims;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
 import dev.trimtab.core.target.TargetSettings;

@@ -125,7 +125,7 @@ public record TransactionJson(Backends backends, PastService past) {
     }
 
     static List<ApiEditDto> edits(TargetChange change) {
-        Predicate<Path> isOfService = change.serviceOutput();
+        Predicate<Path> isOfService = change.rendered();
         return each(change.ownEdits(), edit -> edit(edit, isOfService.test(edit.path())));
     }
 

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 /** Shows changes as far as somebody may read what they changed. */
 public record VisibleChanges(Models models, Authorizer authorizer) {
 
-    /** Without the targets that only services changed, and that do not exist for the reader. */
+    /** Without the targets that only the renderer changed, and that do not exist for the reader. */
     public Map<TargetId, TargetChange> withoutHiddenOutput(Map<TargetId, TargetChange> changes, Principal reader) {
         return Map.copyOf(Maps.filterEntries(
                 changes,
@@ -29,7 +29,7 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
                         || authorizer.decide(reader, Action.READ, one.getKey()).allowsAnything()));
     }
 
-    /** A result as its principal may have it. Services write where the principal needs no rights. */
+    /** A result as its principal may have it. The renderer writes where the principal needs no rights. */
     public CommitResult of(CommitResult result, Principal principal) {
         Map<TargetId, TargetChange> output = Maps.filterValues(result.targets(), TargetChange::isOnlyRendered);
         if (output.isEmpty() || output.size() == result.targets().size()) {

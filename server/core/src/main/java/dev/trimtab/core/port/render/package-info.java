@@ -1,4 +1,4 @@
-/** The claims that a renderer's inputs have on the nodes of a target. See ADR 110. */
+/** What a renderer knows about each revision of a target. The kernel keeps it, and does not look into it. See ADR 110. */
 @NullMarked
 package dev.trimtab.core.port.render;
 

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.policy.PolicyAuthorizer;
+import dev.trimtab.claims.ClaimIndex;
+import dev.trimtab.claims.ClaimState;
+import dev.trimtab.claims.Claims;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Renderer;
@@ -18,7 +21,7 @@ import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.plugin.Plugins;
-import dev.trimtab.core.port.render.Claims;
+import dev.trimtab.core.port.render.RenderState;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -271,17 +274,19 @@ final class Lab implements AutoCloseable {
     }
 
     Claims claims(String target) {
-        return transactions.claims().of(targets.require(new TargetId(target)).snapshot());
+        return new ClaimIndex(transactions)
+                .of(targets.require(new TargetId(target)).snapshot());
     }
 
     /** The claims are those of a full rendering, and the targets have every claimed value. */
     void assertAsRenderedInFull() {
-        Map<TargetId, Claims> full = renderer.renderAll(target -> targets.find(target)
+        Map<TargetId, RenderState> full = renderer.renderAll(target -> targets.find(target)
                 .map(view -> new Renderer.Configuration(
                         view.snapshot().served(), view.snapshot().root())));
         for (TargetView view : targets.all()) {
-            Claims expected = full.getOrDefault(view.snapshot().target(), Claims.NONE);
-            Claims actual = transactions.claims().of(view.snapshot());
+            Claims expected = ClaimState.of(full.getOrDefault(view.snapshot().target(), RenderState.NONE))
+                    .claims();
+            Claims actual = new ClaimIndex(transactions).of(view.snapshot());
             assertThat(List.copyOf(actual.all())).isEqualTo(List.copyOf(expected.all()));
             assertThat(List.copyOf(actual.userOwned())).isEqualTo(List.copyOf(expected.userOwned()));
             assertThat(expected.overridden()).isEmpty();

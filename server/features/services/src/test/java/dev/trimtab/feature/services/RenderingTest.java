@@ -12,11 +12,11 @@ import static dev.trimtab.feature.services.Lab.service;
 import static dev.trimtab.feature.services.Lab.target;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.trimtab.feature.gitops.authority;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.ownership.Overrides;
+import dev.trimtab.claims.ClaimChanges;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Authorizer;
@@ -12,7 +14,6 @@ import dev.trimtab.core.candidate.UnreadableWrites;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Annotations;
@@ -93,7 +94,7 @@ public final class GitProtection {
         }
         if (write.source().is(Trait.FROM_FILES)) {
             write.parts()
-                    .forEach((target, part) -> part.rendered()
+                    .forEach((target, part) -> ClaimChanges.of(part)
                             .ifPresent(rendered -> new Transfers(
                                             part,
                                             rendered,
@@ -138,7 +139,7 @@ public final class GitProtection {
     }
 
     private static List<Path> transferred(Candidate.Part part) {
-        return part.rendered().stream()
+        return ClaimChanges.of(part).stream()
                 .flatMap(rendered -> rendered.transferred().stream())
                 .map(NodeKey::path)
                 .toList();

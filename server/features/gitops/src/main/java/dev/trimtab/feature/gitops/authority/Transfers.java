@@ -1,12 +1,12 @@
 package dev.trimtab.feature.gitops.authority;
 
+import dev.trimtab.claims.ClaimChanges;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.WithoutRendered;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Candidate;
-import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.command.BlockedException;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
-import dev.trimtab.core.port.render.WithoutRendered;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -18,7 +18,7 @@ import java.util.List;
  * What a followed commit adopts or detaches in one target. Where Git owns the place, its files have to say the same. Otherwise the next
  * comparison would delete a detached value, or write over an adopted one.
  */
-record Transfers(Candidate.Part part, Rendered rendered, Claims before) {
+record Transfers(Candidate.Part part, ClaimChanges rendered, Claims before) {
     void requireInFiles(Authority authority) {
         Claims after = rendered.claims();
         for (NodeKey node : rendered.transferred()) {

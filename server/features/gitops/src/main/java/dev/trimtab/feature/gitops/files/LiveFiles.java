@@ -1,10 +1,10 @@
 package dev.trimtab.feature.gitops.files;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.WithoutRendered;
 import dev.trimtab.core.feed.TargetView;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
-import dev.trimtab.core.port.render.WithoutRendered;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;

@@ -2,6 +2,8 @@ package dev.trimtab.feature.services.override;
 
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.Claims;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
@@ -17,8 +19,6 @@ import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.core.target.TargetSnapshot;

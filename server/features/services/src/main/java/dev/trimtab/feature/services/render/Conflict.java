@@ -1,6 +1,6 @@
 package dev.trimtab.feature.services.render;
 
-import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.claims.Claim;
 import dev.trimtab.model.Path;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.services.render;
 
 import com.google.common.collect.Streams;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
@@ -9,7 +10,6 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.history.Transaction;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -108,7 +108,7 @@ record HandChange(
 
     /** Whether it ends the override of the nodes that it names. */
     boolean restores() {
-        return command.is(Trait.RESTORES_CLAIMS);
+        return command.is(Trait.RESTORES_RENDERED);
     }
 
     /** Where it may concern claims. */

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import com.google.common.collect.Maps;
-import dev.trimtab.core.port.render.RenderInput;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.xpath.Bindings;
 import dev.trimtab.engine.xpath.XNode;

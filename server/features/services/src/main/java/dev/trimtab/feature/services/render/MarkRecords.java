@@ -2,15 +2,15 @@ package dev.trimtab.feature.services.render;
 
 import com.google.common.hash.Hashing;
 import dev.trimtab.access.ownership.Overrides;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.LoadedModel;

@@ -3,7 +3,7 @@ package dev.trimtab.feature.services.render;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ImmutableMap;
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.claims.NodeKey;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

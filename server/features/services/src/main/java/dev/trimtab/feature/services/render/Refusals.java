@@ -1,16 +1,16 @@
 package dev.trimtab.feature.services.render;
 
 import com.google.common.base.Ascii;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
-import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;

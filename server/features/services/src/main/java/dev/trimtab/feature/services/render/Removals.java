@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.render;
 
+import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
@@ -111,9 +112,9 @@ record Removals(ConfigStore store, Workspace workspace, CatalogChange change) {
 
     /** The members of ordered lists that were deleted during an override. */
     private Stream<Instance> restoredMembers(TargetId target) {
-        return !workspace.command().is(Trait.RESTORES_CLAIMS)
+        return !workspace.command().is(Trait.RESTORES_RENDERED)
                 ? Stream.empty()
-                : workspace.claimsBefore(target).overridden().stream()
+                : ClaimIndex.before(workspace, target).overridden().stream()
                         .flatMap(node -> Slot.of(workspace.draft(target).model(), node).stream())
                         .map(Slot::at)
                         .filter(at -> at.schema().orderedByUser());

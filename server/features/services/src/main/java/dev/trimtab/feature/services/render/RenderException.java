@@ -1,6 +1,6 @@
 package dev.trimtab.feature.services.render;
 
-import dev.trimtab.core.port.render.RenderInput;
+import dev.trimtab.claims.RenderInput;
 
 /** An instance cannot be rendered. The message names nothing but the instance's own values and the template. */
 final class RenderException extends RuntimeException {

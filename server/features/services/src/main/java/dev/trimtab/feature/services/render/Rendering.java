@@ -4,16 +4,16 @@ import com.google.common.collect.Collections2;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.ClaimChanges;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.history.Transaction;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.NodeKey;
-import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
@@ -71,7 +71,7 @@ final class Rendering {
         this.schedule = new Schedule(change.after(), change.templates(), before);
     }
 
-    Map<TargetId, Rendered> run(MarkRecords records, SetMultimap<TargetId, NodeKey> redeployed) {
+    Map<TargetId, ClaimChanges> run(MarkRecords records, SetMultimap<TargetId, NodeKey> redeployed) {
         try {
             change.requireNoInstancesLeft(workspace);
             List<Operation> allocations = allocations(true);
@@ -89,7 +89,7 @@ final class Rendering {
         } catch (RenderException e) {
             throw refusals.of(e.instance(), String.valueOf(e.getMessage()));
         }
-        Map<TargetId, Rendered> rendered = new HashMap<>();
+        Map<TargetId, ClaimChanges> rendered = new HashMap<>();
         outputs.forEach((target, output) ->
                 output.finish(refusals, records, referable).ifPresent(result -> rendered.put(target, result)));
         return rendered;

@@ -2,11 +2,11 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Source.Trait;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
-import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.feature.services.render.OwnershipTable.Owner;

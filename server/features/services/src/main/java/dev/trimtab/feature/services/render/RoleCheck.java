@@ -1,12 +1,12 @@
 package dev.trimtab.feature.services.render;
 
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.feature.services.catalog.Definition;
 import dev.trimtab.model.TargetId;

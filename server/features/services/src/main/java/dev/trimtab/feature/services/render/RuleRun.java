@@ -4,7 +4,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.primitives.Ints;
-import dev.trimtab.core.port.render.Claim;
+import dev.trimtab.claims.Claim;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.xpath.EvaluationException;
 import dev.trimtab.engine.xpath.XNode;

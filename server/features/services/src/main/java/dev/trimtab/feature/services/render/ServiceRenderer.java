@@ -7,18 +7,21 @@ import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.ClaimChanges;
+import dev.trimtab.claims.ClaimIndex;
+import dev.trimtab.claims.ClaimState;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
-import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.log.ConfigStore;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.core.port.render.RenderState;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -75,7 +78,7 @@ public final class ServiceRenderer implements Renderer {
     }
 
     @Override
-    public Map<TargetId, Rendered> render(Workspace workspace) {
+    public Map<TargetId, ClaimChanges> render(Workspace workspace) {
         Catalog before =
                 catalogs.in(workspace.before(TargetId.SYSTEM).orElseThrow().root());
         Catalog after = before;
@@ -116,7 +119,7 @@ public final class ServiceRenderer implements Renderer {
                 .flatMap(offer -> offer.reachable().keySet().stream())
                 .distinct()
                 .forEach(target -> {
-                    Claims claims = workspace.claimsBefore(target);
+                    Claims claims = ClaimIndex.before(workspace, target);
                     nodes.putAll(
                             target,
                             Sets.filter(
@@ -140,7 +143,7 @@ public final class ServiceRenderer implements Renderer {
     }
 
     @Override
-    public Map<TargetId, Claims> renderAll(Function<TargetId, Optional<Configuration>> committed) {
+    public Map<TargetId, RenderState> renderAll(Function<TargetId, Optional<Configuration>> committed) {
         Catalog catalog =
                 catalogs.in(committed.apply(TargetId.SYSTEM).orElseThrow().root());
         Templates templates = catalogs.compile(catalog, models::find);
@@ -157,9 +160,12 @@ public final class ServiceRenderer implements Renderer {
                                     target,
                                     all.getOrDefault(target, Claims.NONE).with(claim))));
         }
-        all.replaceAll((target, claims) ->
-                records.mark(target, claims, committed.apply(target).orElseThrow()));
-        return all;
+        Map<TargetId, RenderState> states = new HashMap<>();
+        all.forEach((target, claims) -> states.put(
+                target,
+                new ClaimState(
+                        records.mark(target, claims, committed.apply(target).orElseThrow()), null)));
+        return states;
     }
 
     /** All claims of an offer's stored instances. */

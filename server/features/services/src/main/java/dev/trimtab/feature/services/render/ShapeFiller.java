@@ -1,6 +1,6 @@
 package dev.trimtab.feature.services.render;
 
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.InvalidValueException;

@@ -2,8 +2,8 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.NodeKey;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -55,7 +55,8 @@ record Slot(NodeKey key, Instance at) {
     }
 
     /** A leaf's value, the empty text for any other node, and null if it is not there. */
-    @Nullable String valueIn(NormalizedNode root) {
+    @Nullable
+    String valueIn(NormalizedNode root) {
         return NormalizedNodes.findNode(root, at.id())
                 .map(node -> isLeaf() ? at.schema().type().canonical(node.body()) : "")
                 .orElse(null);

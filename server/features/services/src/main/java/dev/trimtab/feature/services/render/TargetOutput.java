@@ -4,18 +4,19 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.ClaimChanges;
+import dev.trimtab.claims.ClaimIndex;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.RenderInput;
+import dev.trimtab.claims.WithoutRendered;
 import dev.trimtab.core.authz.Check;
-import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.history.Transaction;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
-import dev.trimtab.core.port.render.RenderInput;
-import dev.trimtab.core.port.render.WithoutRendered;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -63,7 +64,7 @@ final class TargetOutput {
         this.removals = removals;
         this.workspace = workspace;
         this.target = target;
-        this.before = workspace.claimsBefore(target);
+        this.before = ClaimIndex.before(workspace, target);
     }
 
     void remove(Claim claim) {
@@ -135,7 +136,7 @@ final class TargetOutput {
      *
      * @throws FailureException if a claim cannot be met
      */
-    Optional<Rendered> finish(Refusals refusals, MarkRecords records, Set<TargetId> referable) {
+    Optional<ClaimChanges> finish(Refusals refusals, MarkRecords records, Set<TargetId> referable) {
         if (workspace.isRemoved(target)) {
             return before.isEmpty() ? Optional.empty() : Optional.of(ofRemoval(records));
         }
@@ -163,7 +164,7 @@ final class TargetOutput {
             return Optional.empty();
         }
         HandChange hand = applied.hand();
-        return Optional.of(new Rendered(
+        return Optional.of(new ClaimChanges(
                 after,
                 changed(applied.touched(), after),
                 resolution.overwritten.isEmpty() ? withoutOutput(hand.model(), hand.edits()) : hand.edits(),
@@ -270,10 +271,10 @@ final class TargetOutput {
                 missing.map(Conflict.NotApplicable::new));
     }
 
-    private Rendered ofRemoval(MarkRecords records) {
+    private ClaimChanges ofRemoval(MarkRecords records) {
         Renderer.Configuration last = workspace.before(target).orElseThrow();
         LoadedModel model = last.served().model();
-        return new Rendered(
+        return new ClaimChanges(
                 Claims.NONE,
                 List.copyOf(before.all()),
                 withoutOutput(model, TreeEdits.edits(Instance.root(model), last.root(), null)),

@@ -3,8 +3,8 @@ package dev.trimtab.feature.services.render;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Suppliers;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;

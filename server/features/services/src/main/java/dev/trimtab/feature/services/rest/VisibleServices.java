@@ -1,10 +1,10 @@
 package dev.trimtab.feature.services.rest;
 
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.services.catalog.Catalog;
 import dev.trimtab.feature.services.catalog.Definition;

@@ -1,6 +1,6 @@
 package dev.trimtab.feature.services.status;
 
-import dev.trimtab.core.port.render.RenderInput;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.model.TargetId;
 import java.util.SortedMap;
 

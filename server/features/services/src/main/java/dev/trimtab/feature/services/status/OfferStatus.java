@@ -2,8 +2,8 @@ package dev.trimtab.feature.services.status;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.feed.Targets;
-import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;

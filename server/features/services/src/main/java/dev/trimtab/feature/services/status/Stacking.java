@@ -3,7 +3,7 @@ package dev.trimtab.feature.services.status;
 import com.google.common.graph.Graphs;
 import com.google.common.graph.MutableValueGraph;
 import com.google.common.graph.ValueGraphBuilder;
-import dev.trimtab.core.port.render.RenderInput;
+import dev.trimtab.claims.RenderInput;
 import java.util.List;
 import java.util.Set;
 

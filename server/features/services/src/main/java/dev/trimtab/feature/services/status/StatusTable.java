@@ -4,11 +4,12 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multiset;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.ClaimState;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.feed.Targets;
-import dev.trimtab.core.port.render.Claim;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
-import dev.trimtab.core.port.render.RenderInput;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.services.catalog.Offer;
@@ -62,13 +63,13 @@ public final class StatusTable {
         if (known == null || next.transaction() <= known.transaction()) {
             return true;
         }
-        Claims claims = next.claims().ifKnown().orElse(null);
-        if (claims == null || !next.model().equals(known.model())) {
+        ClaimState state = next.renderState().ifKnown().map(ClaimState::of).orElse(null);
+        if (state == null || !next.model().equals(known.model())) {
             return false;
         }
-        Optional<List<Claim>> changed = claims.equals(output(next.target()).claims())
-                ? Optional.of(List.of())
-                : next.claims().changed();
+        Claims claims = state.claims();
+        Optional<List<Claim>> changed =
+                claims.equals(output(next.target()).claims()) ? Optional.of(List.of()) : state.changed();
         changed.ifPresent(some -> follow(next, edits.stream().map(Edit::path).toList(), claims, some));
         return changed.isPresent();
     }

@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.status;
 
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
+import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.ChangeFeed;
@@ -206,7 +207,7 @@ public final class StatusTracker implements Controller {
         }
         snapshots.forEach((target, snapshot) -> fresh.add(
                 snapshot,
-                kernel.transactions().claims().of(snapshot),
+                new ClaimIndex(kernel.transactions()).of(snapshot),
                 new BackendSync(targets, kernel.store(), target)));
         return fresh;
     }

@@ -2,6 +2,9 @@ package dev.trimtab.feature.services.testing;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.claims.ClaimIndex;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -12,8 +15,6 @@ import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.plugin.Plugins;
-import dev.trimtab.core.port.render.Claims;
-import dev.trimtab.core.port.render.NodeKey;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.TransactionService;
@@ -88,7 +89,7 @@ final class Sandbox implements AutoCloseable {
 
     /** Tests whether services claim a node, or something below it. */
     Predicate<NodeKey> claimed(TargetId target) {
-        Claims claims = transactions.claims().of(targets.require(target).snapshot());
+        Claims claims = new ClaimIndex(transactions).of(targets.require(target).snapshot());
         return node -> claims.within(node).findAny().isPresent();
     }
 

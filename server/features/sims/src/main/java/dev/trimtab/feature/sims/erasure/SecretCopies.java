@@ -136,7 +136,7 @@ final class SecretCopies {
         };
         ReverseHistory.of(store, target, Long.MAX_VALUE).forEachRemaining(transaction -> {
             TargetChange change = requireNonNull(transaction.targets().get(target));
-            Supplier<Predicate<Path>> isOutput = Suppliers.memoize(change::serviceOutput);
+            Supplier<Predicate<Path>> isOutput = Suppliers.memoize(change::rendered);
             if (isInput || change.requested().isPresent()) {
                 secrets(change)
                         .filter(secret -> isCopy(secret)

@@ -1,4 +1,4 @@
-package dev.trimtab.core.port.render;
+package dev.trimtab.claims;
 
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;

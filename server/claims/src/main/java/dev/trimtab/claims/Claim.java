@@ -1,4 +1,4 @@
-package dev.trimtab.core.port.render;
+package dev.trimtab.claims;
 
 import java.util.Comparator;
 

@@ -1,4 +1,4 @@
-package dev.trimtab.core.port.render;
+package dev.trimtab.claims;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;

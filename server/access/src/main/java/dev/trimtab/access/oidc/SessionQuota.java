@@ -1,0 +1,10 @@
+package dev.trimtab.access.oidc;
+
+import dev.trimtab.core.log.RecordQuota;
+
+/** The store's room for sessions of the identity provider. */
+public final class SessionQuota extends RecordQuota {
+    public SessionQuota() {
+        super("provider-sessions/", "sessions of the identity provider", 128);
+    }
+}
