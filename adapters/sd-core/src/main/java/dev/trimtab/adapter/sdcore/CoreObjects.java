@@ -2,6 +2,7 @@ package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
 import dev.trimtab.adapter.kit.objects.ClientContext;
@@ -42,12 +43,17 @@ final class CoreObjects {
 
     Set<String> names(URI core, ObjectKind kind) throws BackendException {
         URI uri = Kinds.uri(core, kind);
-        JsonNode names = http.send("GET", uri, null).orRefuse(uri.toString()).json();
+        Answer answer = CoreReads.get(http, uri);
+        if (answer.status() == 404) {
+            throw new BackendRefusedException(
+                    uri + " was refused with 404. Check the endpoint. " + CoreReads.UNREADABLE);
+        }
+        JsonNode names = answer.orRefuse(uri.toString()).json();
         return names.valueStream().map(JsonNode::asText).collect(Collectors.toSet());
     }
 
     Optional<JsonNode> read(ObjectKey key) throws BackendException {
-        Answer answer = http.send("GET", Kinds.uri(key), null);
+        Answer answer = CoreReads.get(http, Kinds.uri(key));
         return answer.status() == 404
                 ? Optional.empty()
                 : Optional.of(answer.orRefuse(key.toString()).json());

@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
@@ -9,18 +10,27 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.adapter.sdcore.SubscriberApi.Held;
+import dev.trimtab.connections.Backoff;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Puts SIM keys at cores and takes them away. Keys are the adapter's own only if it wrote them, and nobody has replaced them since. It
- * notes that before it writes. Thread-safe. Source: ADR 105.
+ * notes that before it writes, and reads each write back. Thread-safe. Source: ADR 105.
  */
 final class KeyWriter implements BulkWriter {
+
+    /** Up to 1.8.7 the webconsole answers before it writes, and only logs a failure. */
+    private static final int READS_MAX = 6;
+
+    private static final Backoff BETWEEN_READS = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
 
     private final SubscriberApi api;
     private final KeyRecords records;
@@ -85,7 +95,8 @@ final class KeyWriter implements BulkWriter {
         long start = records.startSqn(imsi, keys.firstSqn());
         if (!wasHeld && api.post(core, imsi, keys.request(start))) {
             records.noteSqn(imsi, start);
-            known.registered(core, imsi, keys.asText());
+            known.registered(core, imsi);
+            confirm(core, imsi, keys);
             return;
         }
         // The core replaces keys only together with the sequence number, so it gets back what it has at this moment.
@@ -95,12 +106,30 @@ final class KeyWriter implements BulkWriter {
             return;
         }
         long sqn = present == null ? start : present.sqn();
-        if (api.put(core, imsi, keys.request(sqn)) && present != null) {
-            known.settle(core, imsi, keys.asText());
-        } else if (present == null ? known.look(core, imsi).isPresent() : api.post(core, imsi, keys.request(sqn))) {
-            known.registered(core, imsi, keys.asText());
-        } else {
+        boolean isReplaced = api.put(core, imsi, keys.replacement(sqn));
+        if (!isReplaced && !api.post(core, imsi, keys.request(sqn))) {
             throw new BackendUnavailableException("somebody else is changing subscriber " + imsi + " of " + core);
+        }
+        if (!isReplaced || present == null) {
+            known.registered(core, imsi);
+        }
+        confirm(core, imsi, keys);
+    }
+
+    private void confirm(URI core, String imsi, SimKeys keys) throws BackendException {
+        readBack(core, imsi, "stored", held -> held.equals(Optional.of(keys.asText())));
+        known.settle(core, imsi, keys.asText());
+    }
+
+    /** @param isDone tests the fingerprint of the keys that the core has */
+    private void readBack(URI core, String imsi, String done, Predicate<Optional<String>> isDone)
+            throws BackendException {
+        for (int reads = 1; !isDone.test(api.read(core, imsi).map(Held::fingerprint)); reads++) {
+            if (reads == READS_MAX) {
+                throw new BackendUnavailableException(
+                        core + " answered with success, and has not " + done + " the SIM keys of IMSI " + imsi);
+            }
+            Uninterruptibles.sleepUninterruptibly(BETWEEN_READS.after(reads));
         }
     }
 
@@ -117,7 +146,14 @@ final class KeyWriter implements BulkWriter {
                         .contains(one.getValue().fingerprint()));
         records.save(); // the last sequence numbers
         known.removing(core, own.keySet());
-        write(core, own.keySet(), imsi -> api.delete(core, imsi));
+        write(core, own.keySet(), imsi -> {
+            api.delete(core, imsi);
+            readBack(
+                    core,
+                    imsi,
+                    "deleted",
+                    held -> held.filter(records.written(core, imsi)::contains).isEmpty());
+        });
         imsis.forEach(imsi -> known.forget(core, imsi));
         records.save();
     }

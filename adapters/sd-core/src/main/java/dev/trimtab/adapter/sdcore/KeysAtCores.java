@@ -166,8 +166,7 @@ final class KeysAtCores {
     }
 
     /** The core lists a subscriber anew, and gives no service before the group is written. */
-    void registered(URI core, String imsi, String fingerprint) {
-        settle(core, imsi, fingerprint);
+    void registered(URI core, String imsi) {
         at(core).unlisted.remove(imsi);
         at(core).unserved.add(imsi);
     }

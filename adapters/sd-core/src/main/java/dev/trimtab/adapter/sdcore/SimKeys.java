@@ -64,12 +64,28 @@ final class SimKeys extends TextNode {
         return firstSqn;
     }
 
-    /** As the webconsole takes them. */
+    /** As a POST takes them. */
     ObjectNode request(long sqn) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("key", k)
                 .put("opc", opc)
                 .put("sequenceNumber", "%012x".formatted(sqn));
+    }
+
+    /**
+     * As a PUT takes them, in two forms. Each webconsole ignores the other one. Up to 1.8.7 it reads the whole record, and would store empty
+     * keys without it.
+     */
+    ObjectNode replacement(long sqn) {
+        ObjectNode body = request(sqn);
+        ObjectNode whole = body.putObject("AuthenticationSubscription")
+                .put("authenticationMethod", "5G_AKA")
+                .put("authenticationManagementField", "8000")
+                .put("sequenceNumber", body.path("sequenceNumber").asText());
+        whole.putObject("permanentKey").put("permanentKeyValue", k);
+        whole.putObject("opc").put("opcValue", opc);
+        whole.putObject("milenage").putObject("op").put("opValue", "");
+        return body;
     }
 }

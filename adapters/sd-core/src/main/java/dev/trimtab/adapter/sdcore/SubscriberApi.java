@@ -76,7 +76,7 @@ final class SubscriberApi {
         URI uri = uri(core, "subscriber/imsi-" + imsi);
         Answer answer;
         try {
-            answer = http.send(method, uri, body);
+            answer = method.equals("GET") ? CoreReads.get(http, uri) : http.send(method, uri, body);
         } catch (BackendUnavailableException e) {
             throw withoutWords(method + " " + uri, e);
         } finally {
