@@ -110,11 +110,9 @@ final class FleetDeployer implements Deployer {
             try {
                 release.chart().requireAllowed(shared.access());
                 Values values = release.values();
-                if (release.chart().isPlainHttp()) {
-                    throw new BackendRefusedException("a HelmOp cannot use a registry without TLS");
-                }
-                OwnedObjects.Held secret =
-                        values.secrets().isEmpty() ? null : secrets.put(objects.secret(release, values));
+                requirePlainHttpInLogin(release.chart());
+                ObjectNode wantedSecret = objects.secret(release, values).orElse(null);
+                OwnedObjects.Held secret = wantedSecret == null ? null : secrets.put(wantedSecret);
                 String secretVersion = secret == null
                         ? ""
                         : secret.object().at("/metadata/resourceVersion").asText();
@@ -134,6 +132,19 @@ final class FleetDeployer implements Deployer {
                     throw silent;
                 }
                 return ReleaseStatus.after(e, "");
+            }
+        }
+
+        /** A HelmOp has one Secret for its registry. One with a login is the user's, and the adapter does not change it. */
+        private void requirePlainHttpInLogin(ChartRef chart) throws BackendException {
+            if (chart.isPlainHttp()
+                    && !chart.credentials().isEmpty()
+                    && client.get(KubeKind.SECRET, workspace, chart.credentials())
+                            .filter(login -> login.path("data").has(FleetObjects.PLAIN_HTTP_KEY))
+                            .isEmpty()) {
+                throw new BackendRefusedException(
+                        "for a registry without TLS, the Secret " + workspace + "/" + chart.credentials()
+                                + " needs the key " + FleetObjects.PLAIN_HTTP_KEY + " with the value true");
             }
         }
 

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kubernetes.KubeKind;
+import java.util.Optional;
 
 /** Fleet's objects for releases and groups. Each HelmOp and GitRepo has one cluster as its target: Trimtab runs the waves itself. */
 final class FleetObjects {
@@ -13,6 +14,9 @@ final class FleetObjects {
     static final KubeKind CLUSTER_GROUP = KubeKind.namespaced(API, "ClusterGroup");
     static final KubeKind BUNDLE_DEPLOYMENT = KubeKind.namespaced(API, "BundleDeployment");
     static final String VALUES_KEY = "values.yaml";
+
+    /** The key of a HelmOp's Secret that lets Fleet use a registry without TLS. */
+    static final String PLAIN_HTTP_KEY = "basicHTTP";
 
     /** A digest of the spec. Fleet copies this label to the BundleDeployments that it makes of that spec. */
     static final String SPEC = "trimtab.dev/spec";
@@ -27,7 +31,7 @@ final class FleetObjects {
         this.correctsDrift = correctsDrift;
     }
 
-    /** @param secretVersion changes with the Secret of values; empty without one */
+    /** @param secretVersion changes with its Secret; empty without one */
     ObjectNode helmOp(ReleaseSpec release, Values values, String secretVersion) {
         ObjectNode object = targeted(HELM_OP, release);
         ObjectNode spec = object.withObjectProperty("spec").put("defaultNamespace", release.namespace());
@@ -44,6 +48,8 @@ final class FleetObjects {
         }
         if (!chart.credentials().isEmpty()) {
             spec.put("helmSecretName", chart.credentials());
+        } else if (chart.isPlainHttp()) {
+            spec.put("helmSecretName", owner.name(release.id()));
         }
         if (!values.withoutSecrets().isEmpty()) {
             helm.set("values", values.withoutSecrets());
@@ -66,11 +72,17 @@ final class FleetObjects {
         return object;
     }
 
-    /** Fleet copies it to the cluster. */
-    ObjectNode secret(ReleaseSpec release, Values values) {
+    /** Has the secret values, which Fleet copies to the cluster, and the choice of plain HTTP. Empty if the release needs neither. */
+    Optional<ObjectNode> secret(ReleaseSpec release, Values values) {
         ObjectNode secret = KubeKind.SECRET.object(workspace, owner.name(release.id()), owner.labels());
-        secret.putObject("data").put(VALUES_KEY, Values.base64(values.secrets().toString()));
-        return secret;
+        ObjectNode data = secret.putObject("data");
+        if (!values.secrets().isEmpty()) {
+            data.put(VALUES_KEY, Values.base64(values.secrets().toString()));
+        }
+        if (release.chart().isPlainHttp() && release.chart().credentials().isEmpty()) {
+            data.put(PLAIN_HTTP_KEY, Values.base64("true"));
+        }
+        return data.isEmpty() ? Optional.empty() : Optional.of(secret);
     }
 
     ObjectNode gitRepo(ReleaseSpec release) {

@@ -98,6 +98,10 @@ final class FluxObjects {
                     .put("version", release.version())
                     .set("sourceRef", source);
         }
+        if (chart.isGit()) {
+            // Otherwise Flux ignores a new tag whose Chart.yaml has the same version.
+            spec.withObject("/chart/spec").put("reconcileStrategy", "Revision");
+        }
         Values values = release.values();
         if (!values.withoutSecrets().isEmpty()) {
             spec.set("values", values.withoutSecrets());

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.lifecycle;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the status of one release from its HelmRelease. */
@@ -11,6 +12,8 @@ final class FluxStatus {
     private static final Set<String> WAITS = Set.of("ArtifactFailed", "SourceNotReady", "DependencyNotReady");
 
     private static final Pattern CHART_ERROR = Pattern.compile("(?i)invalid|failed|error|not found|no chart");
+
+    private static final Pattern GIT_REVISION = Pattern.compile("(?<tag>.+)@sha\\d+:(?<commit>[0-9a-f]{12})[0-9a-f]*");
 
     private FluxStatus() {}
 
@@ -42,7 +45,7 @@ final class FluxStatus {
                 .valueStream()
                 .filter(revision -> revision.path("status").asText().equals("deployed"))
                 .map(revision -> revision.path("chartVersion").asText())
-                .map(version -> isWanted(version, release) ? release.version() : withoutBuild(version))
+                .map(version -> running(version, release, source))
                 .findFirst()
                 .orElse("");
         JsonNode ready = helmRelease.ready();
@@ -72,7 +75,7 @@ final class FluxStatus {
             return new ReleaseStatus(isError ? Health.FAILED : Health.PROGRESSING, running, words(ready));
         }
         if (!reason.equals("ValuesError")
-                && !isWanted(status.path("lastAttemptedRevision").asText(), release)) {
+                && !isWanted(status.path("lastAttemptedRevision").asText(), release, source)) {
             return fetching;
         }
         return new ReleaseStatus(isFalse(ready) ? Health.FAILED : Health.PROGRESSING, running, words(ready));
@@ -87,9 +90,27 @@ final class FluxStatus {
                 + condition.path("message").asText();
     }
 
-    /** Flux appends the digest of an OCI chart as build metadata. */
-    private static boolean isWanted(String version, ReleaseSpec release) {
-        return withoutBuild(version).equals(withoutBuild(release.version()));
+    /** The wanted version only if that runs. Another commit may have the same version in its {@code Chart.yaml}. */
+    private static String running(String version, ReleaseSpec release, Pair source) {
+        if (isWanted(version, release, source)) {
+            return release.version();
+        }
+        return withoutBuild(version).equals(release.version()) ? version : withoutBuild(version);
+    }
+
+    /**
+     * Flux appends the digest of an OCI chart as build metadata. A chart from Git has the version of its {@code Chart.yaml}, whatever the tag
+     * is, and the beginning of its commit as metadata.
+     */
+    private static boolean isWanted(String version, ReleaseSpec release, Pair source) {
+        if (!release.chart().isGit()) {
+            return withoutBuild(version).equals(withoutBuild(release.version()));
+        }
+        Matcher fetched = GIT_REVISION.matcher(
+                source.held().at("/status/artifact/revision").asText());
+        return fetched.matches()
+                && fetched.group("tag").equals(release.chart().tagPrefix() + release.version())
+                && version.endsWith("+" + fetched.group("commit"));
     }
 
     private static String withoutBuild(String version) {

@@ -200,7 +200,7 @@ final class Helm {
     }
 
     private void pull(ChartRef chart, String chartVersion, Path file) throws BackendException {
-        try (HelmProcess helm = process()) {
+        try (HelmProcess helm = process(shared.settings().helmProxy())) {
             var login = ChartLogin.of(chart, shared.access());
             String caFile = login.authorities().isEmpty()
                     ? ""
@@ -230,7 +230,12 @@ final class Helm {
         }
     }
 
+    /** Without a proxy: Helm reaches a cluster in the same way as the adapter. */
     private HelmProcess process() throws BackendUnavailableException {
-        return new HelmProcess(shared.settings().helm(), shared.cacheFolder().resolve("helm"));
+        return process(Map.of());
+    }
+
+    private HelmProcess process(Map<String, String> variables) throws BackendUnavailableException {
+        return new HelmProcess(shared.settings().helm(), shared.cacheFolder().resolve("helm"), variables);
     }
 }

@@ -40,8 +40,11 @@ final class HelmProcess implements AutoCloseable {
     private final String program;
     private final Path folder;
     private final Path logins;
+    private final Map<String, String> variables;
 
-    HelmProcess(String program, Path parent) throws BackendUnavailableException {
+    /** @param variables are added to its environment */
+    HelmProcess(String program, Path parent, Map<String, String> variables) throws BackendUnavailableException {
+        this.variables = variables;
         this.program = program;
         this.logins = privateFolder(placeOfLogins(), prefix(parent));
         try {
@@ -142,6 +145,7 @@ final class HelmProcess implements AutoCloseable {
                         Stream.concat(Stream.of(program), arguments.stream()).toList())
                 .redirectErrorStream(true);
         builder.environment().clear();
+        builder.environment().putAll(variables);
         builder.environment()
                 .putAll(Map.of(
                         "HOME",

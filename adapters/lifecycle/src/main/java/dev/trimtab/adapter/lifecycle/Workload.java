@@ -92,11 +92,17 @@ record Workload(KubeKind kind, String namespace, String name, List<String> image
                 .asInt();
         int old = status.path("replicas").asInt() - updated;
         boolean updatesItself = !live.at("/spec/updateStrategy/type").asText().equals("OnDelete");
-        if (available >= wanted && (!updatesItself || (updated >= wanted && old <= 0))) {
+        // The pods of a StatefulSet below its partition are meant to stay as they are.
+        int kept = Math.min(
+                wanted, live.at("/spec/updateStrategy/rollingUpdate/partition").asInt());
+        if (available >= wanted && (!updatesItself || (updated >= wanted - kept && old <= kept))) {
             return new ReleaseStatus(Health.READY, version, "");
         }
         int ready = Math.max(0, Math.min(updated, available - Math.max(old, 0)));
         return new ReleaseStatus(
-                Health.UNHEALTHY, version, what + " has " + ready + " of " + wanted + " pods updated and available");
+                Health.UNHEALTHY,
+                version,
+                what + " has " + ready + " of " + (wanted - kept) + " pods updated and available"
+                        + (kept == 0 ? "" : ", and " + available + " of all " + wanted + " available"));
     }
 }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.fixtures.kubernetes.ChartRegistry;
+import dev.trimtab.fixtures.kubernetes.ExampleDeployment;
 import dev.trimtab.fixtures.kubernetes.Programs;
 import dev.trimtab.fixtures.kubernetes.RealKubernetes;
 import dev.trimtab.testing.Needs;
@@ -155,6 +156,51 @@ final class ChartsAsTheyAreTest {
 
         adapter.expectOn("old", "health=ready");
         assertThat(values("old").path("web").asBoolean()).isTrue();
+    }
+
+    /** The chart repository takes a proxy's requests too, and no other server has the chart's address. */
+    @Test
+    void chartComesThroughTheProxyAndTheClusterIsReachedWithout() throws IOException {
+        adapter.close();
+        adapter = new RunningAdapter(context.setting("helm-proxy", registry.httpRepository()), folder);
+
+        adapter.replace(
+                "/",
+                ExampleDeployment.hello(
+                        "'repository':'http://charts.invalid'",
+                        "",
+                        "'trimtab-lifecycle:cluster':[{'name':'proxy','api-server':'" + kubernetes.url()
+                                + "','credentials':'lab'}]"));
+
+        adapter.expectOn("proxy", "health=ready");
+    }
+
+    @Test
+    void statefulSetIsReadyWhenThePodsAboveItsPartitionAreUpdated() throws IOException {
+        kubernetes.addNamespace("partition");
+        var set = (ObjectNode) JSON.readTree("""
+{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "namespace": "partition"},
+ "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "db"}}, "updateStrategy": {"rollingUpdate": {"partition": 2}},
+  "template": {"metadata": {"labels": {"app": "db"}}, "spec": {"containers": [{"name": "db", "image": "one"}]}}}}""");
+        awaitHealth(set, Health.READY);
+
+        set.withObject("/spec/template/spec/containers/0").put("image", "two");
+        JsonNode live = awaitHealth(set, Health.READY);
+
+        assertThat(live.at("/status/updatedReplicas").asInt()).isOne();
+        kubernetes.breakImage("three");
+        set.withObject("/spec/template/spec/containers/0").put("image", "three");
+        awaitHealth(set, Health.UNHEALTHY);
+    }
+
+    private static ObjectNode awaitHealth(ObjectNode manifest, Health wanted) {
+        Workload workload = Workload.of(manifest, "").orElseThrow();
+        kubernetes.apply(workload.kind(), manifest);
+        return soon().until(
+                        () -> kubernetes
+                                .get(workload.kind(), workload.namespace(), workload.name())
+                                .orElseThrow(),
+                        live -> workload.status(live, "", "1.0.0").health() == wanted);
     }
 
     @Test

@@ -107,6 +107,24 @@ final class FleetDeploymentTest {
     }
 
     @Test
+    void registryWithoutTlsIsNamedInTheSecretOfTheHelmOp() {
+        clusters.fleet().serveWithoutTls("plain.example.org");
+        adapter.update("/chart[name=hello]", "{'repository':'oci://plain.example.org/charts'}");
+        adapter.expectOn("edge-01", "health=failed", "HTTP response to HTTPS client");
+
+        adapter.update("/chart[name=hello]", "{'plain-http':true}");
+        adapter.expectOn("edge-01", "health=ready");
+
+        adapter.update("/chart[name=hello]", "{'credentials':'login'}");
+        adapter.expectOn("edge-01", "health=failed", "fleet-default/login needs the key basicHTTP");
+
+        ObjectNode login = KubeKind.SECRET.object(FleetStandIn.WORKSPACE, "login", Map.of());
+        login.putObject("data").put("basicHTTP", Values.base64("true"));
+        manager.apply(KubeKind.SECRET, login);
+        adapter.expectOn("edge-01", "health=ready");
+    }
+
+    @Test
     void upgradeThatFailsForGoodIsFailedWithItsReason() {
         clusters.fleet().breakChart("1.1.0");
 

@@ -92,6 +92,30 @@ final class GitDeploymentTest {
     }
 
     @Test
+    void chartFromGitIsKnownByItsCommitAndNotByTheVersionInItsFolder() {
+        adapter.update(
+                "/chart[name=hello]",
+                "{'source':{'repository':'https://git.example.org/hello','tag-prefix':'v','chart-path':'chart'}}");
+        adapter.delete("/chart[name=hello]/repository");
+        awaitCommits(2);
+        flux.sync();
+
+        adapter.expectOn("harbour", "health=ready", "running-version=1.0.0");
+
+        adapter.pin("harbour", FluxStandIn.IN_CHART_YAML);
+        awaitCommits(3);
+        adapter.expectOn("harbour", "health=progressing");
+
+        flux.fail(FluxStandIn.IN_CHART_YAML);
+        flux.sync();
+        adapter.expectOn("harbour", "health=failed", "UpgradeFailed");
+
+        flux.mend(FluxStandIn.IN_CHART_YAML);
+        flux.sync();
+        adapter.expectOn("harbour", "health=ready", "running-version=" + FluxStandIn.IN_CHART_YAML);
+    }
+
+    @Test
     void failedUpgradeIsTriedAgain() {
         flux.fail("1.1.0");
         adapter.pin("harbour", "1.1.0");

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -148,8 +149,8 @@ final class RealKubernetesTest {
 
     @Test
     void loginsThatAKilledServerLeftAreDeleted() throws Exception {
-        try (var killed = new HelmProcess("helm", folder.resolve("one"));
-                var other = new HelmProcess("helm", folder.resolve("other"))) {
+        try (var killed = new HelmProcess("helm", folder.resolve("one"), Map.of());
+                var other = new HelmProcess("helm", folder.resolve("other"), Map.of())) {
             Path left = killed.write("kubeconfig", "secret");
             Path used = other.write("kubeconfig", "secret");
 

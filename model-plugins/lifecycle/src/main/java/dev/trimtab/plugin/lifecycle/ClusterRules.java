@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.semver4j.Semver;
 
 /** The rules about what runs together on a cluster, and about how its versions may change. For one change and one thread. */
 final class ClusterRules {
@@ -43,7 +42,9 @@ final class ClusterRules {
             checkChartOrigins(cluster, placements);
             JsonNode earlier = lists.before("cluster").get(name);
             if (earlier != null && !isUndo) {
-                checkVersions(cluster, before.placements(earlier), placements);
+                List<Placement> old = before.placements(earlier);
+                checkVersions(cluster, old, placements);
+                checkCrds(cluster, old, placements);
             }
         });
         return clustersByFinding.entrySet().stream()
@@ -85,6 +86,46 @@ final class ClusterRules {
                                                 release.chartName(), release.chartVersion(), placement.name(), api)));
             }
         }
+    }
+
+    /**
+     * A new need must not rest on CRDs that Helm has left as they were. The cluster's history is not known, so every release that it had before
+     * the change may have been upgraded.
+     */
+    private void checkCrds(JsonNode cluster, List<Placement> before, List<Placement> after) {
+        Set<String> neededBefore = new HashSet<>();
+        before.forEach(placement -> placement.releases().forEach(release -> neededBefore.addAll(release.needs())));
+        for (Placement placement : after) {
+            placement.releases().stream()
+                    .flatMap(release -> release.needs().stream())
+                    .filter(api -> !neededBefore.contains(api))
+                    .distinct()
+                    .forEach(api -> doubtfulProvider(cluster, api, before, after)
+                            .ifPresent(provider -> report(
+                                    cluster,
+                                    placement,
+                                    "crds-not-upgraded",
+                                    ("the deployment '%s' needs the API '%s', which earlier versions of the chart '%s' lack, and an upgrade leaves that chart's CRDs as they are."
+                                                    + " Set its crds to upgrade, or to none if the API does not come from its folder crds.")
+                                            .formatted(placement.name(), api, provider.chartName()))));
+        }
+    }
+
+    /** Empty if nothing provides the API, or something does for certain. */
+    private static Optional<Release> doubtfulProvider(
+            JsonNode cluster, String api, List<Placement> before, List<Placement> after) {
+        List<Release> providers = after.stream()
+                .flatMap(placement -> placement.releases().stream())
+                .filter(release -> release.provides().contains(api))
+                .toList();
+        Set<String> installed = new HashSet<>();
+        before.forEach(placement -> placement.releases().forEach(release -> installed.add(release.chartName())));
+        boolean isCertain =
+                cluster.path("provides").valueStream().map(JsonNode::asText).anyMatch(api::equals)
+                        || providers.stream()
+                                .anyMatch(release ->
+                                        !installed.contains(release.chartName()) || !release.mayLackAfterUpgrade(api));
+        return isCertain ? Optional.empty() : providers.stream().findFirst();
     }
 
     private void checkChartOrigins(JsonNode cluster, List<Placement> placements) {
@@ -151,7 +192,7 @@ final class ClusterRules {
     /** A version that changes. */
     private record Step(String what, String from, String to) {
         boolean isBackwards() {
-            return new Semver(to.replaceFirst("^v", "")).isLowerThan(new Semver(from.replaceFirst("^v", "")));
+            return Release.isLower(to, from);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.plugin.lifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import org.semver4j.Semver;
 
 /**
  * One Helm release that a cluster should run.
@@ -30,6 +31,22 @@ public record Release(String name, JsonNode chart, String chartVersion, List<Jso
     /** The APIs that the chart's version serves. */
     public List<String> provides() {
         return apis("provides");
+    }
+
+    /** Whether an upgrade to this version may leave an API out: an earlier version lacks it, and Helm does not upgrade the chart's CRDs. */
+    boolean mayLackAfterUpgrade(String api) {
+        return chart.path("crds").asText("install").equals("install")
+                && chart.path("version")
+                        .valueStream()
+                        .filter(other -> isLower(other.path("version").asText(), chartVersion))
+                        .anyMatch(other -> other.path("provides")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .noneMatch(api::equals));
+    }
+
+    static boolean isLower(String version, String other) {
+        return new Semver(version.replaceFirst("^v", "")).isLowerThan(new Semver(other.replaceFirst("^v", "")));
     }
 
     /** The APIs without which the chart's version does not work. */

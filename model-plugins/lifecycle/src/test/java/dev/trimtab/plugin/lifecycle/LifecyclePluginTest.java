@@ -128,6 +128,46 @@ final class LifecyclePluginTest {
     }
 
     @Test
+    void newNeedDoesNotRestOnCrdsThatAnUpgradeLeavesAsTheyAre() {
+        String chart =
+                "{'name':'cni','repository':'oci://r',%s'version':[{'version':'1.0.0'},{'version':'2.0.0','provides':['cni/v1']}]}";
+        String version = "{'version':'%1$s','release':[{'name':'cni','chart-version':'%1$s'}]}";
+        String both = ",'deployment':[{'name':'app','version':'2.0.0'},{'name':'cni','version':'2.0.0'}]";
+        String deployment = "{'name':'cni','bundle':'cni','version':'%s','group':'edge','namespace':'a'}";
+        stored.put("/chart[name=cni]", chart.formatted(""));
+        stored.put(
+                "/bundle[name=cni]",
+                "{'name':'cni','release':[{'name':'cni','chart':'cni'}],'version':[" + version.formatted("1.0.0") + ","
+                        + version.formatted("2.0.0") + "]}");
+        stored.put("/deployment[name=cni]", deployment.formatted("1.0.0"));
+
+        assertThat(change(LAB, cluster(both)))
+                .singleElement()
+                .asString()
+                .startsWith("crds-not-upgraded")
+                .contains("'cni/v1'", "the chart 'cni'");
+        assertThat(change(LAB, cluster(both), true)).as("an undo").isEmpty();
+        assertThat(change("/cluster[name=core]", cluster(both).replace("lab", "core")))
+                .as("a first install")
+                .isEmpty();
+
+        stored.put("/deployment[name=cni]", deployment.formatted("2.0.0"));
+        assertThat(change(LAB, cluster(runs("2.0.0")))).as("after the upgrade").hasSize(1);
+        assertThat(change(LAB, cluster(runs("2.0.0") + ",'provides':['cni/v1']")))
+                .isEmpty();
+        for (String crds : List.of("upgrade", "none")) {
+            stored.put("/chart[name=cni]", chart.formatted("'crds':'" + crds + "',"));
+            assertThat(change(LAB, cluster(runs("2.0.0")))).as(crds).isEmpty();
+        }
+
+        stored.put("/chart[name=cni]", chart.formatted(""));
+        stored.put(LAB, cluster(runs("2.0.0")));
+        assertThat(change(LAB, cluster(runs("2.0.0") + ",'description':'d'")))
+                .as("a stored need")
+                .isEmpty();
+    }
+
+    @Test
     void releaseIsDeployedOnceInANamespaceOfACluster() {
         String second = "{'name':'two','bundle':'app','version':'1.9.0','cluster':'%s','namespace':'%s'}";
 
