@@ -88,7 +88,7 @@ paths:
       x-more-parameters: ['*']
       tags: [git]
       summary: Tell of a push
-      description: For forges. It needs `X-Hub-Signature-256` or `X-Gitlab-Token` with the repository's secret.
+      description: For forges. It needs `X-Hub-Signature-256`, `webhook-signature` or `X-Gitlab-Token` with the repository's secret.
       security: [{}]
       responses:
         <<: *read

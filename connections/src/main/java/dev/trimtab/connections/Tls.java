@@ -85,10 +85,23 @@ public record Tls(List<X509Certificate> trusted, @Nullable CertifiedKey own) {
             for (X509Certificate each : trusted) {
                 store.setCertificateEntry("authority-" + store.size(), each);
             }
+            return trustManager(store);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("the JDK's TLS cannot be used", e);
+        }
+    }
+
+    /** Trusts the CA certificates of the JDK. */
+    public static TrustManager trustManagerOfJdk() {
+        return trustManager(null);
+    }
+
+    private static TrustManager trustManager(@Nullable KeyStore store) {
+        try {
             var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init(store);
             return factory.getTrustManagers()[0];
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the JDK's TLS cannot be used", e);
         }
     }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.Tls;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.instruments.trace.OtlpSettings;
+import dev.trimtab.instruments.trace.OtlpSettings.ClientCertificate;
 import dev.trimtab.instruments.trace.Tracing;
 import dev.trimtab.store.tls.TestCertificate;
 import java.io.IOException;
@@ -21,28 +23,47 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The collector is a stand-in. */
 class OtlpTest {
     @TempDir
     Path folder;
 
-    private Optional<OtlpSettings> settings(int port, String headers, Optional<Path> authorities) throws IOException {
+    private Optional<OtlpSettings> settings(
+            int port, String headers, Optional<Path> authorities, Optional<ClientCertificate> client)
+            throws IOException {
         Path file = Files.writeString(folder.resolve("headers"), headers);
         return Optional.of(new OtlpSettings(
-                URI.create("https://127.0.0.1:" + port + "/otlp"), Optional.of(file), authorities, 100, "node-seven"));
+                URI.create("https://127.0.0.1:" + port + "/otlp"),
+                Optional.of(file),
+                authorities,
+                client,
+                100,
+                "node-seven"));
     }
 
-    @Test
-    void collectorWithItsOwnCaGetsHeadersAndTheNameOfTheNode() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void collectorWithItsOwnCaGetsHeadersAndTheNameOfTheNode(boolean isMutual) throws Exception {
+        var own = TestCertificate.make(folder, "server");
         var certificate = TestCertificate.make(folder, "collector");
         var received = new CompletableFuture<String>();
         var collector = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        collector.setHttpsConfigurator(new HttpsConfigurator(Tls.DEFAULT
-                .showing(CertifiedKey.read(certificate.certificate(), certificate.key()))
-                .context()));
+        Tls tls = Tls.trusting(own.certificate())
+                .showing(CertifiedKey.read(certificate.certificate(), certificate.key()));
+        collector.setHttpsConfigurator(new HttpsConfigurator(tls.context()) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                SSLParameters wanted = getSSLContext().getDefaultSSLParameters();
+                wanted.setNeedClientAuth(isMutual);
+                parameters.setSSLParameters(wanted);
+            }
+        });
         collector.createContext("/otlp/v1/traces", exchange -> {
             try (exchange) {
                 received.complete(exchange.getRequestHeaders().getFirst("Authorization")
@@ -54,7 +75,8 @@ class OtlpTest {
         try (var tracing = new Tracing(settings(
                 collector.getAddress().getPort(),
                 "# of the collector\r\nAuthorization: Bearer a:b\r\n",
-                Optional.of(certificate.certificate())))) {
+                Optional.of(certificate.certificate()),
+                Optional.of(new ClientCertificate(own.certificate(), own.key())).filter(_ -> isMutual)))) {
             tracing.call("GET /", _ -> null).end();
 
             assertThat(received.get(2, TimeUnit.MINUTES))
@@ -67,8 +89,19 @@ class OtlpTest {
 
     @Test
     void wrongFileOfHeadersIsNamedWithoutItsText() {
-        assertThatThrownBy(() -> new Tracing(settings(1, "A: b\nhunter2\n", Optional.empty())))
+        assertThatThrownBy(() -> new Tracing(settings(1, "A: b\nhunter2\n", Optional.empty(), Optional.empty())))
                 .isInstanceOf(StartException.class)
                 .hasMessage("line 2 of the file of otlp-headers is not 'Name: value'");
+    }
+
+    @Test
+    void keyOfAnotherCertificateStopsTheStart() throws Exception {
+        var wrong = new ClientCertificate(
+                TestCertificate.make(folder, "one").certificate(),
+                TestCertificate.make(folder, "other").key());
+
+        assertThatThrownBy(() -> new Tracing(settings(1, "", Optional.empty(), Optional.of(wrong))))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("otlp-key is wrong");
     }
 }

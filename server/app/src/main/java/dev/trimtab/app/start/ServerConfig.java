@@ -413,11 +413,12 @@ public record ServerConfig(
             @Nullable String endpoint = optional("otlp-endpoint");
             Optional<Path> headers = file("otlp-headers");
             Optional<Path> authorities = file("otlp-authorities");
+            Optional<OtlpSettings.ClientCertificate> client = otlpClient();
             int percent = number("otlp-sample-percent", 0, 100, 100);
             if (endpoint == null) {
-                if (headers.isPresent() || authorities.isPresent()) {
+                if (headers.isPresent() || authorities.isPresent() || client.isPresent()) {
                     throw new StartException(
-                            "setting otlp-endpoint is missing, and its headers and CA certificates need it");
+                            "setting otlp-endpoint is missing, and its headers and certificates need it");
                 }
                 return Optional.empty();
             }
@@ -428,12 +429,25 @@ public record ServerConfig(
             if (authorities.isPresent() && !endpoint.startsWith("https:")) {
                 throw new StartException("setting otlp-authorities needs an otlp-endpoint with https");
             }
+            if (client.isPresent() && !endpoint.startsWith("https:")) {
+                throw new StartException("setting otlp-certificate needs an otlp-endpoint with https");
+            }
             return Optional.of(new OtlpSettings(
                     URI.create(endpoint),
                     headers,
                     authorities,
+                    client,
                     percent,
                     ClusterOptions.name(values.get("cluster-name"))));
+        }
+
+        private Optional<OtlpSettings.ClientCertificate> otlpClient() {
+            Optional<Path> certificate = file("otlp-certificate");
+            Optional<Path> key = file("otlp-key");
+            if (certificate.isPresent() != key.isPresent()) {
+                throw new StartException("settings otlp-certificate and otlp-key need each other");
+            }
+            return certificate.map(file -> new OtlpSettings.ClientCertificate(file, key.orElseThrow()));
         }
 
         Optional<TlsSettings> tls() {
@@ -579,7 +593,8 @@ public record ServerConfig(
                     Path.of(text("plugins", "plugins")), hosts, new PluginBounds(PluginClient.DEFAULT, hooks));
         }
 
-        @Nullable String optional(String key) {
+        @Nullable
+        String optional(String key) {
             known.add(key);
             return values.get(key);
         }

@@ -18,12 +18,22 @@ import java.util.regex.Pattern;
  * @param endpoint of OTLP over HTTP, without {@code /v1/traces}
  * @param headers a file with one {@code Name: value} in each line
  * @param authorities the CA certificates of the endpoint; empty for those of the JDK
+ * @param client what the server shows to a collector that asks for a certificate
  * @param percent of the calls without a trace of their own that get one
  * @param node the name of this node, which every span carries
  */
-public record OtlpSettings(URI endpoint, Optional<Path> headers, Optional<Path> authorities, int percent, String node) {
+public record OtlpSettings(
+        URI endpoint,
+        Optional<Path> headers,
+        Optional<Path> authorities,
+        Optional<ClientCertificate> client,
+        int percent,
+        String node) {
     private static final long FILE_BYTES_MAX = 64 << 10;
     private static final Pattern HEADER = Pattern.compile("([\\w-]+)\\s*:\\s*([ -~]+)");
+
+    /** Two PEM files, which are read for each new connection. */
+    public record ClientCertificate(Path certificate, Path key) {}
 
     /**
      * Reads the headers.

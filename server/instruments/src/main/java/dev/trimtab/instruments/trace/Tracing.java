@@ -1,5 +1,6 @@
 package dev.trimtab.instruments.trace;
 
+import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.connections.Tls;
 import dev.trimtab.core.candidate.Stopwatch;
@@ -20,6 +21,7 @@ import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,6 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,14 +67,29 @@ public final class Tracing implements AutoCloseable {
         var exporter = OtlpHttpSpanExporter.builder()
                 .setEndpoint(otlp.endpoint() + "/v1/traces")
                 .setHeaders(otlp::readHeaders);
+        if (otlp.authorities().isPresent() || otlp.client().isPresent()) {
+            X509TrustManager trust = trust(otlp.authorities());
+            exporter.setSslContext(
+                    Tls.context(otlp.client().map(Tracing::keys).orElse(null), new TrustManager[] {trust}), trust);
+        }
+        return exporter.build();
+    }
+
+    private static X509TrustManager trust(Optional<Path> authorities) {
         try {
-            otlp.authorities()
-                    .map(Tls::trusting)
-                    .ifPresent(tls -> exporter.setSslContext(tls.context(), (X509TrustManager) tls.trustManager()));
+            return (X509TrustManager)
+                    authorities.map(file -> Tls.trusting(file).trustManager()).orElseGet(Tls::trustManagerOfJdk);
         } catch (CredentialsException e) {
             throw new StartException("setting otlp-authorities is wrong: " + e.getMessage(), e);
         }
-        return exporter.build();
+    }
+
+    private static KeyManager[] keys(OtlpSettings.ClientCertificate client) {
+        try {
+            return Tls.renewing(() -> CertifiedKey.read(client.certificate(), client.key()));
+        } catch (CredentialsException e) {
+            throw new StartException("setting otlp-certificate or otlp-key is wrong: " + e.getMessage(), e);
+        }
     }
 
     public Timelines timelines() {

@@ -3,12 +3,7 @@ package dev.trimtab.feature.gitops.rest;
 import static dev.trimtab.api.rest.http.Dtos.each;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.hash.Funnels;
-import com.google.common.hash.Hasher;
-import com.google.common.hash.Hashing;
-import com.google.common.io.ByteStreams;
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.RequestAudit;
 import dev.trimtab.contract.Wire;
@@ -24,17 +19,12 @@ import dev.trimtab.feature.gitops.files.SealingKeys;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import io.javalin.http.Context;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /** {@code /api/v1/repositories} and {@code /api/v1/sealing-key}. */
 public record RepositoryResource(GitOps gitOps) {
-    /** Anybody can send one. */
-    private static final int WEBHOOK_BYTES_MAX = 25 << 20;
 
     public JsonNode list(Call<?> call) {
         List<JsonNode> all = each(gitOps.repositories(call.principal()), RepositoryResource::json);
@@ -62,30 +52,8 @@ public record RepositoryResource(GitOps gitOps) {
         return repository.toJson().set("state", controller.state());
     }
 
-    /** GitHub, Gitea and Forgejo sign the body; GitLab sends the secret itself. The body is not looked at otherwise. */
     public void webhook(Context ctx) {
-        String token = Objects.requireNonNullElse(ctx.header("X-Gitlab-Token"), "");
-        String signature = Objects.requireNonNullElse(ctx.header("X-Hub-Signature-256"), "");
-        gitOps.webhook(
-                ctx.pathParam("name"),
-                secret -> same(token, secret)
-                        || (!signature.isEmpty() && same(signature, "sha256=" + hmac(secret, ctx))));
-    }
-
-    private static String hmac(String secret, Context ctx) {
-        Hasher hasher =
-                Hashing.hmacSha256(secret.getBytes(StandardCharsets.UTF_8)).newHasher();
-        try {
-            ByteStreams.copy(
-                    ByteStreams.limit(ctx.bodyInputStream(), WEBHOOK_BYTES_MAX), Funnels.asOutputStream(hasher));
-        } catch (IOException e) {
-            throw new ClientLeftException(e);
-        }
-        return hasher.hash().toString();
-    }
-
-    private static boolean same(String given, String expected) {
-        return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), expected.getBytes(StandardCharsets.UTF_8));
+        gitOps.webhook(ctx.pathParam("name"), new WebhookProof(ctx, Instant.now())::proves);
     }
 
     /** Without a key in the body, a new one is made. */
