@@ -25,6 +25,11 @@ record CredentialsFeature(Kernel kernel, ChangeSets changeSets, Path folders) im
     private static final Duration POLL = Duration.ofSeconds(1);
 
     @Override
+    public String name() {
+        return "credentials";
+    }
+
+    @Override
     public List<AdmissionCheck> checks() {
         return List.of(new CredentialValidation(folders, kernel.authorizer()));
     }

@@ -255,6 +255,11 @@ final class InstanceExecutor {
         return null;
     }
 
+    private @Nullable State awaitDecision(Failure.ApprovalRequired required) {
+        runner.watch(kept.instance().id(), () -> parts.changeRequests().apply(required.request()));
+        return sleep(now().plus(required.retryAfter()));
+    }
+
     private @Nullable State expect(Instant until, String otherwise) {
         return isOver(until) ? engine.refuse(state, Problem.timeout(otherwise), now()) : sleep(until);
     }
@@ -310,7 +315,7 @@ final class InstanceExecutor {
             if (e.failure() instanceof Failure.ApprovalRequired required
                     && !required.request().isEmpty()) {
                 save();
-                return sleep(now().plus(required.retryAfter()));
+                return awaitDecision(required);
             }
             throw new ProblemException(Problems.of(e.failure()));
         }
@@ -346,7 +351,7 @@ final class InstanceExecutor {
             }
             if (e.failure() instanceof Failure.ApprovalRequired required
                     && !required.request().isEmpty()) {
-                return sleep(now().plus(required.retryAfter()));
+                return awaitDecision(required);
             }
             if (e instanceof TargetLockedException) {
                 return sleep(now().plus(LOCK_POLL));

@@ -8,6 +8,7 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.model.TargetId;
 import java.time.InstantSource;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
  * @param backends whether a target has a backend
  * @param library what features add
  * @param logins reads credentials by their names
+ * @param changeRequests gives another value when the request with an id is decided; quick
  */
 public record WorkflowServices(
         ConfigStore store,
@@ -26,7 +28,8 @@ public record WorkflowServices(
         InstantSource clock,
         Library library,
         CredentialSource logins,
-        ActionService actions) {
+        ActionService actions,
+        Function<String, ?> changeRequests) {
 
     dev.trimtab.core.log.Outcomes outcomes() {
         return new dev.trimtab.core.log.Outcomes(store, targets::backends);

@@ -9,6 +9,9 @@ import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.target.catalog.RoleSettings;
+import dev.trimtab.core.target.catalog.RoleSettings.Role;
+import dev.trimtab.core.target.catalog.RoleSettings.Selector;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
@@ -38,18 +41,6 @@ final class AccessSettings {
 
     private record Read(@Nullable TargetSnapshot from, AccessRules rules) {}
 
-    record Selector(boolean allTargets, Set<String> targets, Set<String> labels) {}
-
-    record PermissionEntry(
-            List<String> actions,
-            List<String> allow,
-            List<String> deny,
-            @Setting(Setting.SELF) Selector selector) {}
-
-    record Role(String name, List<PermissionEntry> permissions) {}
-
-    record Roles(List<Role> roles) {}
-
     record BindingEntry(
             String name,
             String role,
@@ -64,12 +55,12 @@ final class AccessSettings {
     record Loops(List<Loop> loops) {}
 
     private record Sections(
-            SystemSection<Roles> roles, SystemSection<BindingEntries> bindings, SystemSection<Loops> loops) {}
+            SystemSection<RoleSettings> roles, SystemSection<BindingEntries> bindings, SystemSection<Loops> loops) {}
 
     AccessSettings(Targets targets) {
         this.targets = targets;
         this.sections = Suppliers.memoize(() -> new Sections(
-                SystemSection.of(targets, "roles", Roles.class),
+                SystemSection.of(targets, "roles", RoleSettings.class),
                 SystemSection.of(targets, "bindings", BindingEntries.class),
                 SystemSection.of(targets, "loops", Loops.class)));
     }

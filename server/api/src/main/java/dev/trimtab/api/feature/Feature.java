@@ -24,6 +24,10 @@ import java.util.function.Predicate;
  * constructor names the services that it uses. It may know a model, and knows no other feature.
  */
 public interface Feature extends RestExtension, AutoCloseable {
+
+    /** Its name in {@code /me}, by which the portal finds its pages: that of its folder. */
+    String name();
+
     /** The containers below {@code /system} that it reads. A server without the feature refuses them. */
     default List<String> settings() {
         return List.of();

@@ -14,7 +14,6 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.runtime.Workflow;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -71,13 +70,7 @@ public final class Features implements FeaturePorts, AutoCloseable {
 
     @Override
     public List<String> names() {
-        return all.stream()
-                .map(feature -> feature.getClass()
-                        .getSimpleName()
-                        .replace("Feature", "")
-                        .toLowerCase(Locale.ROOT))
-                .sorted()
-                .toList();
+        return all.stream().map(Feature::name).sorted().toList();
     }
 
     @Override

@@ -51,6 +51,7 @@ public record Platform(
         actions.actions().add((target, action) -> base.backends().action(target.target(), action));
         var history = new History(store, targets, base.models(), base.authorizer());
         var changeSets = new ChangeSets(store, transactions, reads, base.clock());
+        var changeRequests = new ChangeRequests(kernel, changeSets, features::reviewers);
         var ofWorkflows = new WorkflowServices(
                 store,
                 targets,
@@ -60,7 +61,8 @@ public record Platform(
                 base.clock(),
                 base.library(),
                 base.logins(),
-                actions);
+                actions,
+                changeRequests::status);
         return new Platform(
                 base,
                 features,
@@ -71,7 +73,7 @@ public record Platform(
                 new PastService(store, base.models(), reads),
                 new PickService(base.plugins()),
                 changeSets,
-                new ChangeRequests(kernel, changeSets, features::reviewers),
+                changeRequests,
                 new Events(store, history, reads, targets, base.models(), changeSets, base.eventStreamsMax()),
                 new Workflows(ofWorkflows, base.models(), base.authorizer()),
                 new BackendService(base.backends(), reads, transactions));

@@ -104,6 +104,11 @@ class ActionsTest {
     static void start(@TempDir java.nio.file.Path folder) throws IOException {
         rest = new RestFixture(folder, List.of(_ -> new Feature() {
             @Override
+            public String name() {
+                return "pumps";
+            }
+
+            @Override
             public void actions(Actions actions) {
                 for (String path :
                         List.of("/pump/start", "/pump/boost", "/faults/purge", "/faults/fault/close", "/plant:echo")) {

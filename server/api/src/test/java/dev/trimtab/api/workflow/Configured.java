@@ -58,7 +58,7 @@ final class Configured implements AutoCloseable {
             List.of(ServedModel.of(LoadedModel.load(new Aether21Plugin().describe()))));
     private final Authorizer authorizer;
     private final Library library = new Library();
-    private final TransactionService transactions;
+    final TransactionService transactions;
 
     final ActionService actions;
 
@@ -82,6 +82,9 @@ final class Configured implements AutoCloseable {
         put(TargetId.SYSTEM, "/system/targets/target[name=acme]", "{\"model\": \"aether\", \"version\": \"2.1.0\"}");
     }
 
+    /** The status of a change request, by its id. */
+    volatile Function<String, String> changeRequests = _ -> "";
+
     ReadService reads() {
         return new ReadService(targets, authorizer);
     }
@@ -98,7 +101,8 @@ final class Configured implements AutoCloseable {
                         () -> Instant.now().plus(ahead),
                         library,
                         CredentialSource.NONE,
-                        actions),
+                        actions,
+                        id -> changeRequests.apply(id)),
                 models,
                 authorizer);
     }

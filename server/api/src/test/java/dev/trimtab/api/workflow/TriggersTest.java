@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.trimtab.core.admission.AdmissionCheck;
+import dev.trimtab.core.admission.Verdict;
+import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.runtime.controller.Health;
 import dev.trimtab.core.runtime.controller.Supervisor;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -25,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -193,6 +199,43 @@ final class TriggersTest {
     }
 
     /** The store, whose commits throw as long as {@code failures} is above zero. */
+    @Test
+    void instanceThatWaitsForAnApprovalGoesOnAtTheDecision() {
+        var status = new AtomicReference<>("waiting");
+        var looks = new AtomicInteger();
+        server.changeRequests = _ -> {
+            String seen = status.get();
+            looks.incrementAndGet();
+            return seen;
+        };
+        server.define(
+                "ask",
+                "do: [{a: {call: trimtab.set, with: {operations: [{target: acme, update: '/traffic-class[traffic-class-id=new]', value: {}}]}}}]");
+        server.transactions.admission().add(new AdmissionCheck() {
+            @Override
+            public Check place() {
+                return Check.APPROVAL;
+            }
+
+            @Override
+            public Verdict check(Write write) {
+                return status.get().equals("approved")
+                        ? Verdict.ALLOW
+                        : new Verdict.Deny(new Failure.ApprovalRequired("it waits", List.of(), "r1", Duration.ofDays(1))
+                                .asException());
+            }
+        });
+
+        try (Workflows workflows = server.engine(server.store)) {
+            workflows.start();
+            workflows.starter().start(Configured.ANN, "ask", null, JsonNodeFactory.instance.objectNode());
+            await().until(() -> looks.get() > 0);
+            status.set("approved");
+
+            await().until(() -> instances(workflows).getFirst().state().status() == State.Status.COMPLETED);
+        }
+    }
+
     private ConfigStore failing(AtomicInteger failures, String keyPrefix) {
         return (ConfigStore) Proxy.newProxyInstance(
                 ConfigStore.class.getClassLoader(), new Class<?>[] {ConfigStore.class}, (_, method, arguments) -> {

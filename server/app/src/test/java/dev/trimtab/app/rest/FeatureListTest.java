@@ -117,7 +117,7 @@ class FeatureListTest {
             return feature;
         }
         feature.close();
-        return new Feature() {};
+        return () -> "none";
     }
 
     private static List<String> alarmTypes(RestFixture rest) {

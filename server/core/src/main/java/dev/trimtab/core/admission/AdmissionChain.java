@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -22,7 +23,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 /** Runs the checks in the order that {@link Check} declares, whenever they were added. Thread-safe. */
 public final class AdmissionChain {
     private final Targets targets;
-    private volatile Stops stops;
+    private final List<StopValue> stopValues = new CopyOnWriteArrayList<>();
+    private final Stops stops;
     private final MemoryCheck memory;
     private volatile List<AdmissionCheck> checks = List.of();
 
@@ -31,8 +33,9 @@ public final class AdmissionChain {
 
     public AdmissionChain(Catalogs catalogs, Targets targets) {
         this.targets = targets;
-        this.stops = new Stops(catalogs.authorizer(), List.of());
-        add(new RulePathCheck(catalogs.models(), this::rules));
+        this.stops = new Stops(catalogs.authorizer(), stopValues);
+        add(new RulePathCheck(
+                catalogs.models(), new RolePaths(catalogs.models().system().model()), this::rules));
         this.memory = new MemoryCheck(catalogs.targets());
         add(memory);
     }
@@ -43,9 +46,7 @@ public final class AdmissionChain {
 
     public synchronized void extend(List<AdmissionCheck> more, List<StopValue> values) {
         more.forEach(this::add);
-        stops = new Stops(
-                stops.authorizer(),
-                Stream.concat(stops.values().stream(), values.stream()).toList());
+        stopValues.addAll(values);
     }
 
     /** Every later command has to pass it. */

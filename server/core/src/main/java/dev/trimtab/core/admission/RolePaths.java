@@ -1,49 +1,37 @@
 package dev.trimtab.core.admission;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.target.catalog.RolePermission;
+import dev.trimtab.core.target.catalog.RoleSettings;
+import dev.trimtab.core.target.catalog.RoleSettings.Permission;
+import dev.trimtab.core.target.catalog.RoleSettings.Role;
+import dev.trimtab.core.target.catalog.RoleSettings.Selector;
+import dev.trimtab.core.target.catalog.TargetEntries;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The {@code allow} and the {@code deny} paths of each permission of a role. */
 final class RolePaths {
-    private RolePaths() {}
+    private final SystemSection<RoleSettings> roles;
+    private final SystemSection<TargetEntries> targets;
 
-    record Roles(List<Role> roles) {}
+    RolePaths(LoadedModel system) {
+        this.roles = SystemSection.of(system, "roles", RoleSettings.class);
+        this.targets = SystemSection.of(system, "targets", TargetEntries.class);
+    }
 
-    record Role(String name, List<Permission> permissions) {}
-
-    record Permission(
-            String name,
-            List<String> allow,
-            List<String> deny,
-            boolean allTargets,
-            Set<String> targets,
-            Set<String> labels) {}
-
-    record Targets(List<Target> targets) {}
-
-    record Target(String name, List<Label> labels) {}
-
-    record Label(String name, String value) {}
-
-    static List<RulePaths> in(LoadedModel model, @Nullable NormalizedNode system) {
-        Supplier<Targets> targets = Suppliers.memoize(
-                () -> SystemSection.of(model, "targets", Targets.class).in(system));
+    List<RulePaths> in(@Nullable NormalizedNode system) {
         List<RulePaths> rules = new ArrayList<>();
-        for (Role role :
-                SystemSection.of(model, "roles", Roles.class).in(system).roles()) {
+        for (Role role : roles.in(system).roles()) {
             Path entry = Path.parse("/system/roles").child(new PathElement("role", Map.of("name", role.name())));
             for (Permission permission : role.permissions()) {
                 ImmutableMap.of("allow", permission.allow(), "deny", permission.deny())
@@ -53,19 +41,19 @@ final class RolePaths {
                                 paths.stream()
                                         .flatMap(text -> RolePermission.path(text).stream())
                                         .collect(Collectors.toSet()),
-                                (target, _) -> isFor(permission, target.value(), targets))));
+                                (target, _) -> selects(permission.selector(), target, system))));
             }
         }
         return rules;
     }
 
-    private static boolean isFor(Permission permission, String target, Supplier<Targets> targets) {
-        return permission.allTargets()
-                || permission.targets().contains(target)
-                || (!permission.labels().isEmpty()
-                        && targets.get().targets().stream()
+    private boolean selects(Selector selector, TargetId target, @Nullable NormalizedNode system) {
+        return selector.allTargets()
+                || selector.targets().contains(target.value())
+                || (!selector.labels().isEmpty()
+                        && targets.in(system).targets().stream()
                                 .filter(one -> one.name().equals(target))
                                 .flatMap(one -> one.labels().stream())
-                                .anyMatch(label -> permission.labels().contains(label.name() + "=" + label.value())));
+                                .anyMatch(label -> selector.labels().contains(label.name() + "=" + label.value())));
     }
 }

@@ -30,7 +30,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  *
  * @param others the rules of all checks in a configuration of {@code system}
  */
-record RulePathCheck(Models models, Function<@Nullable NormalizedNode, List<RulePaths>> others)
+record RulePathCheck(Models models, RolePaths roles, Function<@Nullable NormalizedNode, List<RulePaths>> others)
         implements AdmissionCheck {
     @Override
     public Check place() {
@@ -39,7 +39,7 @@ record RulePathCheck(Models models, Function<@Nullable NormalizedNode, List<Rule
 
     @Override
     public List<RulePaths> rules(@Nullable NormalizedNode system) {
-        return RolePaths.in(models.system().model(), system);
+        return roles.in(system);
     }
 
     @Override

@@ -74,6 +74,11 @@ public final class ChangeRequests {
         return gate;
     }
 
+    /** Empty if there is no such request. Asks for no right. */
+    public Optional<Status> status(String id) {
+        return requests.find(id).map(Stored::status);
+    }
+
     /** The ids of a principal's open requests, by the ids of their change sets. */
     public Map<String, String> ofChangeSets(Principal owner) {
         Map<String, String> open = new HashMap<>();

@@ -4,6 +4,8 @@ import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Numbering;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -177,8 +179,16 @@ public final class LogConsumer implements Controller {
         }
     }
 
+    /** A node that no longer leads cannot save. The next leader then repeats some transactions, as after a crash. */
     @Override
     public void stop() {
-        savePosition();
+        try {
+            savePosition();
+        } catch (FailureException e) {
+            if (!(e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.OutcomeUnknown)) {
+                throw e;
+            }
+            log.atDebug().addKeyValue("controller", name).setCause(e).log("the position is not saved");
+        }
     }
 }

@@ -112,6 +112,11 @@ public final class AlarmsFeature implements Feature {
     }
 
     @Override
+    public String name() {
+        return "alarms";
+    }
+
+    @Override
     public List<String> settings() {
         return List.of("alarms");
     }

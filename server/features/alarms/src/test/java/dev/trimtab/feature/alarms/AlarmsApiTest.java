@@ -81,6 +81,11 @@ class AlarmsApiTest {
         };
         var other = new Feature() {
             @Override
+            public String name() {
+                return "other";
+            }
+
+            @Override
             public List<AlarmSource> alarms() {
                 return List.of(source);
             }

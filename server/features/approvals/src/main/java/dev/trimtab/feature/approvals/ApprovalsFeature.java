@@ -10,6 +10,11 @@ import java.util.List;
 /** The rules of {@code /system/approvals}. The requests that they lead to belong to the core. See ADR 79. */
 public record ApprovalsFeature(Kernel kernel, ChangeRequests changeRequests) implements Feature {
     @Override
+    public String name() {
+        return "approvals";
+    }
+
+    @Override
     public List<String> settings() {
         return List.of("approvals");
     }

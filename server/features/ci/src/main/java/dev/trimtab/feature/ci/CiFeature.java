@@ -16,6 +16,11 @@ import java.util.function.Function;
  */
 public record CiFeature(Workflows workflows, Function<TargetId, Access> access) implements Feature {
     @Override
+    public String name() {
+        return "ci";
+    }
+
+    @Override
     public void workflows(Library library) {
         library.add(
                 "jenkins.build",

@@ -76,6 +76,11 @@ public final class GitOpsFeature implements Feature {
     }
 
     @Override
+    public String name() {
+        return "gitops";
+    }
+
+    @Override
     public List<String> settings() {
         return List.of("git");
     }

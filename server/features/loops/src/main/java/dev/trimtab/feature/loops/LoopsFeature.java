@@ -31,6 +31,11 @@ public final class LoopsFeature implements Feature {
     }
 
     @Override
+    public String name() {
+        return "loops";
+    }
+
+    @Override
     public List<String> settings() {
         return List.of("loops");
     }

@@ -39,6 +39,11 @@ public record RocFeature(
             "aether-2.1.0-openapi3.yaml", "/openapi/aether/v2.1.x.json");
 
     @Override
+    public String name() {
+        return "roc";
+    }
+
+    @Override
     public void routes(RestApi api) {
         api.use(new RocDialect(new RocValues(api.configurations(), picks)));
         Router routes = api.routes();

@@ -32,6 +32,11 @@ public final class RolloutsFeature implements Feature {
     }
 
     @Override
+    public String name() {
+        return "rollouts";
+    }
+
+    @Override
     public void workflows(Library library) {
         RolloutSteps.addTo(library, ownership);
         library.add(Objects.requireNonNull(RolloutsFeature.class.getResource("rollout.yaml")));

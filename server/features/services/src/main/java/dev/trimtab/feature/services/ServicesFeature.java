@@ -48,6 +48,11 @@ public final class ServicesFeature implements Feature {
     }
 
     @Override
+    public String name() {
+        return "services";
+    }
+
+    @Override
     public List<String> settings() {
         return List.of("services");
     }

@@ -26,6 +26,11 @@ public record SimsFeature(Kernel kernel, Erasures erasures, BackendService backe
     }
 
     @Override
+    public String name() {
+        return "sims";
+    }
+
+    @Override
     public void routes(RestApi api) {
         api.routes().handle(SimsApi.IMPORT_SIM_CARDS, new SimImportResource(kernel.reads(), api.changes())::post);
     }

@@ -57,6 +57,11 @@ public final class TelemetryFeature implements Feature {
     }
 
     @Override
+    public String name() {
+        return "telemetry";
+    }
+
+    @Override
     public List<String> settings() {
         return List.of("telemetry");
     }

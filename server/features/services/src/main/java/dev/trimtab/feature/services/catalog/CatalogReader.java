@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.target.catalog.TargetEntries;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
@@ -37,8 +38,6 @@ public final class CatalogReader {
 
     record Definitions(List<Definition> services) {}
 
-    record TargetEntries(List<LabelledTarget.Entry> targets) {}
-
     public CatalogReader(LoadedModel system) {
         definitions = new SystemSection<>(
                 system,
@@ -50,7 +49,7 @@ public final class CatalogReader {
                 "targets",
                 TargetEntries.class,
                 all -> all.targets().stream()
-                        .flatMap(LabelledTarget.Entry::ifComplete)
+                        .flatMap(LabelledTarget::of)
                         .sorted(Comparator.comparing(LabelledTarget::id))
                         .toList());
     }
