@@ -8,6 +8,7 @@ const WORDS: Record<Status, { tone: Tone; text: string }> = {
   unreachable: { tone: 'waiting', text: 'no connection to' },
   superseded: { tone: 'neutral', text: 'superseded at' },
   'not-verified': { tone: 'neutral', text: 'not verified at' },
+  differs: { tone: 'bad', text: 'not as sent at' },
   refused: { tone: 'bad', text: 'refused by' },
 };
 
@@ -25,7 +26,7 @@ export class Outcome {
 function outcomeOf({ targets, 'undone-by': undoneBy }: Transaction): { tone: Tone; text: string } {
   if (undoneBy) return { tone: 'neutral', text: `refused, undone by ${undoneBy}` };
   const withBackend = targets.filter(target => target.status);
-  for (const status of ['refused', 'unreachable', 'pending', 'superseded', 'not-verified'] as const) {
+  for (const status of ['refused', 'differs', 'unreachable', 'pending', 'superseded', 'not-verified'] as const) {
     const names = withBackend.filter(target => target.status === status).map(target => target.target);
     if (names.length) return { tone: WORDS[status].tone, text: `${WORDS[status].text} ${names.length > 2 ? `${names.length} targets` : names.join(' and ')}` };
   }

@@ -75,6 +75,7 @@ export class BackendPage {
   protected readonly remarks = remarksAbout(this.target, signal([]));
   protected readonly drift = resource({ params: () => this.target(), loader: ({ params, abortSignal }) => this.api.drift(params, abortSignal) });
   protected readonly compared = latest(this.drift, this.target);
+  protected readonly additions = computed<Edit[]>(() => (this.compared()?.additions ?? []).map(edit => ({ ...edit, target: this.target() })));
   protected readonly edits = computed<Edit[]>(() => (this.compared()?.edits ?? []).map(edit => ({ ...edit, target: this.target() })));
   /** What somebody asked for to import it, with what it consists of in words. */
   protected readonly found = linkedSignal<string, (Found & { parts: string[] }) | null>({ source: this.target, computation: () => null });

@@ -29,7 +29,7 @@ export class TransactionPage {
   /** Whether somebody came here to undo it. */
   readonly undo = input(false, { transform: booleanAttribute });
 
-  protected readonly words = { applied: 'applied', refused: 'refused', superseded: 'superseded', pending: 'waiting', unreachable: 'no connection', 'not-verified': 'not verified' };
+  protected readonly words = { applied: 'applied', refused: 'refused', superseded: 'superseded', pending: 'waiting', unreachable: 'no connection', 'not-verified': 'not verified', differs: 'differs' };
   protected readonly isUndoing = linkedSignal({ source: () => [this.index(), this.undo()], computation: () => this.undo() });
   protected readonly transaction = resource({
     params: () => this.index(),

@@ -650,7 +650,7 @@ components:
           description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.
         left-behind:
           type: array
-          description: Paths of entries that were deleted here and are still on the device, because others have configured something in them.
+          description: Paths of nodes that were deleted here and are, or may be, still on the device.
           items: {type: string}
         module-difference:
           type: array
@@ -703,6 +703,10 @@ components:
           description: 'For each difference what the backend has (`before`) and what it was given (`after`).'
           items: {$ref: '#/components/schemas/ApiEdit'}
         more: {type: boolean, description: Whether there are more than are listed.}
+        additions:
+          type: array
+          description: 'What others have added inside our entries and ordered lists (`before`), where that is no drift; at most 1,000.'
+          items: {$ref: '#/components/schemas/ApiEdit'}
     PickList:
       type: object
       required: [values, more]

@@ -262,7 +262,7 @@ components:
         version: {type: string}
         revision: {type: integer, format: int64, description: The revision that the target came to.}
         previous-revision: {type: integer, format: int64, description: 'The one before it, if a restore lies between them; otherwise that is one less.'}
-        status: {type: string, enum: [applied, refused, superseded, pending, unreachable, not-verified], description: What became of it at the backend; left out where there is none. Of several backends the worst.}
+        status: {type: string, enum: [applied, refused, superseded, pending, unreachable, not-verified, differs], description: What became of it at the backend; left out where there is none. Of several backends the worst.}
         backends: {type: array, description: 'How it stands at each backend, where the target has more than its connection.', items: {$ref: '#/components/schemas/ApiBackendStatus'}}
         reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}
         edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}

@@ -34,6 +34,8 @@ final class BackendState {
         }
         int differences = answer.at("/state/drift/differences").asInt();
         fact(facts, "drift", differences == 0 ? "" : "differences: " + differences);
+        int additions = answer.at("/state/drift/additions").asInt();
+        fact(facts, "added by others", additions == 0 ? "" : additions + "; see 'drift " + target.name() + "'");
         state.moduleDifferenceOrEmpty().forEach(one -> fact(facts, "differs", one));
         state.leftBehindOrEmpty().forEach(one -> fact(facts, "left behind", one));
         for (SystemStateDto system : state.systemOrEmpty()) {

@@ -118,12 +118,18 @@ public final class TargetCommands {
                     "not known now: the backend is being changed, has refused a change, cannot be reached or does not tell what it has; see 'targets {}'",
                     target);
         }
+        var lines = new Lines();
+        if (!drift.additionsOrEmpty().isEmpty()) {
+            var added = new Table("added by others, and no drift", "backend has");
+            drift.additionsOrEmpty().forEach(edit -> added.row(edit.path(), edit.before()));
+            lines.addAll(added.lines()).add("");
+        }
         if (drift.edits().isEmpty()) {
-            return Lines.of("compared at {}: no difference", drift.checked());
+            return lines.add("compared at {}: no difference", drift.checked()).toList();
         }
         var table = new Table("path", "backend has", "intended");
         drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), edit.after()));
-        return table.and()
+        return lines.addAll(table.lines())
                 .add("compared at {}{}", drift.checked(), drift.moreOr(false) ? "; there are more differences" : "")
                 .toList();
     }

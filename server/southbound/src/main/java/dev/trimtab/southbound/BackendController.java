@@ -21,6 +21,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.backend.Remark;
+import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.DriftWatch;
@@ -40,6 +41,7 @@ import dev.trimtab.southbound.state.InitialSync;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.TargetState;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -226,9 +228,11 @@ final class BackendController implements Controller {
                 shared.clock(),
                 shared.observer(),
                 shared.claims(),
-                new PriorValues(shared.store(), id));
+                new PriorValues(shared.store(), id),
+                new DeviceMemory(shared.store(), id),
+                shared.environment());
         Backend backend = connect();
-        var drift = new DriftWatch(context, backend, backlog, shared.adoption(), shared.environment());
+        var drift = new DriftWatch(context, backend, backlog, shared.adoption());
         watch = drift;
         previewer =
                 new Previewer(id.name(), backend, held, shared.store().jumps().revisions(id.target()));

@@ -98,7 +98,7 @@ public final class BackendService {
      *
      * @param isCut whether there are more differences than are listed
      */
-    public record VisibleDrift(Instant checked, List<Edit> edits, boolean isCut) {}
+    public record VisibleDrift(Instant checked, List<Edit> edits, boolean isCut, List<Edit> additions) {}
 
     /**
      * The previews of a dry run from a target's adapters. Empty unless the principal may read the whole target: a preview cannot be cut by
@@ -122,7 +122,8 @@ public final class BackendService {
                                         VisibleEdits.of(visible.model(), found.edits(), visible.visibility()).stream(),
                                         found.unfit().stream().filter(edit -> isShown(visible, edit)))
                                 .toList(),
-                        found.count() > found.edits().size() + found.unfit().size()));
+                        found.count() > found.edits().size() + found.unfit().size(),
+                        VisibleEdits.of(visible.model(), found.additions(), visible.visibility())));
     }
 
     /** A value that does not fit the model can be neither cut nor masked. */

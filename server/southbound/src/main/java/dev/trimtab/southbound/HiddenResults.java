@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 record HiddenResults(CommitResult commit) {
     private static final String REFUSAL =
             "a backend refuses the output of a service; whoever may read all of its target sees why";
-    private static final List<Status> BEST_FIRST =
-            List.of(Status.APPLIED, Status.NOT_VERIFIED, Status.SUPERSEDED, Status.PENDING, Status.REFUSED);
+    private static final List<Status> BEST_FIRST = List.of(
+            Status.APPLIED, Status.NOT_VERIFIED, Status.SUPERSEDED, Status.DIFFERS, Status.PENDING, Status.REFUSED);
 
     /** @param unanswered the targets whose backends have given no result yet */
     List<TargetResult> of(List<TargetResult> results, Set<TargetId> unanswered) {

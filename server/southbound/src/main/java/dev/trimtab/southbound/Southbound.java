@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -177,9 +178,10 @@ public final class Southbound implements Backends, AutoCloseable {
         }
         return all.stream()
                 .flatMap(Optional::stream)
-                .filter(drift -> drift.count() > 0)
-                .findFirst()
-                .or(() -> all.isEmpty() || all.contains(Optional.<Drift>empty()) ? Optional.empty() : all.getFirst());
+                .filter(drift -> drift.count() > 0 || !all.contains(Optional.<Drift>empty()))
+                .max(Comparator.comparing((Drift drift) -> drift.count() > 0)
+                        .thenComparing(drift ->
+                                drift.count() == 0 && !drift.additions().isEmpty()));
     }
 
     @Override

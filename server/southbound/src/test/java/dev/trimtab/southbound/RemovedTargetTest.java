@@ -13,6 +13,7 @@ import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
@@ -101,7 +102,9 @@ class RemovedTargetTest {
                     Clock.systemUTC(),
                     ApplyObserver.NONE,
                     _ -> Claims.NONE,
-                    new PriorValues(server.store(), BackendId.of(SHOP)));
+                    new PriorValues(server.store(), BackendId.of(SHOP)),
+                    new DeviceMemory(server.store(), BackendId.of(SHOP)),
+                    (_, _) -> false);
             backlog.signal();
 
             new Reconciler(context, backend, backlog, 1, () -> {}, () -> {}).run();

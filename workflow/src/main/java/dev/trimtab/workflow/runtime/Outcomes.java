@@ -40,7 +40,7 @@ final class Outcomes {
     static List<String> missing(long index, Principal reader, WorkflowServices parts) {
         CommittedTransaction transaction = transaction(index, parts);
         List<TargetId> applied = answers(transaction, parts).stream()
-                .filter(answer -> !answer.wasRefused())
+                .filter(answer -> !hasFailed(answer))
                 .map(TargetResult::target)
                 .toList();
         return transaction.revisions().keySet().stream()
@@ -65,16 +65,20 @@ final class Outcomes {
                 .word();
     }
 
-    /** Why a backend has refused it; it may have taken a later transaction since, with what was left of this one. */
+    /** Why a backend has refused it or has something else; it may have taken a later transaction since, with what was left of this one. */
     static Optional<Problem> refusal(long index, Principal reader, WorkflowServices parts) {
         return answers(transaction(index, parts), parts).stream()
-                .filter(TargetResult::wasRefused)
+                .filter(Outcomes::hasFailed)
                 .findFirst()
                 .map(answer -> Problem.standard(
                         "communication",
                         502,
-                        "the backend of " + name(answer.target(), reader, parts) + " refused: "
-                                + reason(answer, reader, parts)));
+                        "the backend of " + name(answer.target(), reader, parts)
+                                + (answer.wasRefused() ? " refused: " : " differs: ") + reason(answer, reader, parts)));
+    }
+
+    private static boolean hasFailed(TargetResult answer) {
+        return answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS;
     }
 
     private static String name(TargetId target, Principal reader, WorkflowServices parts) {

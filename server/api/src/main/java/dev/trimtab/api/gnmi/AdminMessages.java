@@ -44,6 +44,7 @@ final class AdminMessages {
                                     case APPLIED -> TargetOutcome.Status.STATUS_APPLIED;
                                     case REFUSED -> TargetOutcome.Status.STATUS_REFUSED;
                                     case SUPERSEDED -> TargetOutcome.Status.STATUS_SUPERSEDED;
+                                    case DIFFERS -> TargetOutcome.Status.STATUS_DIFFERS;
                                     case PENDING -> TargetOutcome.Status.STATUS_PENDING;
                                     case NOT_VERIFIED -> TargetOutcome.Status.STATUS_NOT_VERIFIED;
                                 })
@@ -53,7 +54,8 @@ final class AdminMessages {
 
     private static Edit edit(TargetId target, dev.trimtab.engine.tree.Edit edit) {
         var message = Edit.newBuilder().setTarget(target.value()).setPath(GnmiPaths.encode(edit.path()));
-        @Nullable String before = switch (edit) {
+        @Nullable
+        String before = switch (edit) {
             case dev.trimtab.engine.tree.Edit.Put put -> put.before();
             case dev.trimtab.engine.tree.Edit.Delete delete -> delete.before();
         };

@@ -106,6 +106,7 @@ final class SetOutcomes {
         }
         return switch (answer.status()) {
             case APPLIED -> TargetOutcome.Status.STATUS_APPLIED;
+            case DIFFERS -> TargetOutcome.Status.STATUS_DIFFERS;
             case PENDING -> TargetOutcome.Status.STATUS_PENDING;
             case NOT_VERIFIED -> TargetOutcome.Status.STATUS_NOT_VERIFIED;
             case SUPERSEDED, REFUSED -> TargetOutcome.Status.STATUS_SUPERSEDED;

@@ -36,6 +36,7 @@ public final class AdmissionChain {
         this.stops = new Stops(catalogs.authorizer(), stopValues);
         add(new RulePathCheck(
                 catalogs.models(), new RolePaths(catalogs.models().system().model()), this::rules));
+        add(new ConnectionPathCheck());
         this.memory = new MemoryCheck(catalogs.targets());
         add(memory);
     }

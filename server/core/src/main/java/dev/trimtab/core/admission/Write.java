@@ -8,7 +8,6 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
@@ -77,11 +76,7 @@ public record Write(
     public SortedMap<TargetId, ModelChange> modelChanges() {
         SortedMap<TargetId, ModelChange> changes = new TreeMap<>();
         catalog().ifPresent(catalog -> {
-            Set<TargetId> known =
-                    targets.all().stream().map(view -> view.snapshot().target()).collect(Collectors.toSet());
-            List<Edit> edits =
-                    Objects.requireNonNull(parts().get(TargetId.SYSTEM)).edits();
-            for (TargetId target : catalog.touched(edits, known, systemAfter())) {
+            for (TargetId target : touched(catalog)) {
                 var change = new ModelChange(
                         catalog.find(target, system).map(TargetSettings::model),
                         catalog.find(target, systemAfter()).map(TargetSettings::model));
@@ -91,6 +86,21 @@ public record Write(
             }
         });
         return changes;
+    }
+
+    /** The new settings of the targets whose entries it adds or changes. */
+    List<TargetSettings> changedSettings() {
+        return catalog().stream()
+                .flatMap(catalog ->
+                        touched(catalog).stream().flatMap(target -> catalog.find(target, systemAfter()).stream()))
+                .toList();
+    }
+
+    private Set<TargetId> touched(TargetCatalog catalog) {
+        Set<TargetId> known =
+                targets.all().stream().map(view -> view.snapshot().target()).collect(Collectors.toSet());
+        return catalog.touched(
+                Objects.requireNonNull(parts().get(TargetId.SYSTEM)).edits(), known, systemAfter());
     }
 
     private Optional<TargetCatalog> catalog() {

@@ -107,7 +107,8 @@ public final class Outcomes {
             case APPLIED -> 0;
             case NOT_VERIFIED -> 1;
             case SUPERSEDED, PENDING -> 2;
-            case REFUSED -> 3;
+            case DIFFERS -> 3;
+            case REFUSED -> 4;
         };
     }
 
@@ -127,16 +128,11 @@ public final class Outcomes {
             message = refusal;
         }
         boolean isApplied = message.isEmpty() && !skipped.all().contains(revision.value());
-        if (isApplied && noted != null && noted.status() == Status.APPLIED) {
+        Status status = isApplied ? Status.APPLIED : Status.SUPERSEDED;
+        if (isApplied && noted != null && noted.status().isConfirmation()) {
+            status = noted.status();
             message = noted.message();
         }
-        return new TargetResult(
-                        newest.backend(),
-                        index,
-                        revision,
-                        isApplied ? Status.APPLIED : Status.SUPERSEDED,
-                        newest.time(),
-                        message)
-                .undoneBy(undoneBy);
+        return new TargetResult(newest.backend(), index, revision, status, newest.time(), message).undoneBy(undoneBy);
     }
 }

@@ -124,7 +124,7 @@ public final class StoreFormat {
         out.writeLong(result.index());
         out.writeLong(result.revision().value());
         int status = switch (result.status()) {
-            case APPLIED -> 0;
+            case APPLIED, DIFFERS -> 0;
             case REFUSED -> 1;
             case SUPERSEDED -> 2;
             case PENDING -> 3;
@@ -154,8 +154,9 @@ public final class StoreFormat {
         var revision = new Revision(in.readLong());
         int status = in.readByte();
         Instant time = Instant.ofEpochSecond(in.readLong(), in.readInt());
+        String message = in.readUTF();
         var result = new TargetResult(
-                        backend, index, revision, status(status & ~(SKIPS | UNDONE | ISOLATED)), time, in.readUTF())
+                        backend, index, revision, status(status & ~(SKIPS | UNDONE | ISOLATED), message), time, message)
                 .undoneBy((status & UNDONE) == 0 ? 0 : in.readLong());
         result = (status & ISOLATED) == 0 ? result : result.isolated();
         return (status & SKIPS) == 0 ? result : result.skipping(new Skipped(readRuns(in), readRuns(in)));
@@ -238,9 +239,12 @@ public final class StoreFormat {
         return Set.copyOf(readList(in, from -> new Revision(from.readLong())));
     }
 
-    private static TargetResult.Status status(int status) throws IOException {
+    private static TargetResult.Status status(int status, String message) throws IOException {
         return switch (status) {
-            case 0 -> TargetResult.Status.APPLIED;
+            case 0 ->
+                message.startsWith(TargetResult.NOT_AS_SENT)
+                        ? TargetResult.Status.DIFFERS
+                        : TargetResult.Status.APPLIED;
             case 1 -> TargetResult.Status.REFUSED;
             case 2 -> TargetResult.Status.SUPERSEDED;
             case 3 -> TargetResult.Status.PENDING;

@@ -31,7 +31,7 @@ final class TargetAnswers {
     private record Kind(BackendId backend, TargetResult.Status status, boolean isPlain) {}
 
     void record(TargetResult result) {
-        if (result.status() == TargetResult.Status.APPLIED && !result.isIsolated()) {
+        if (result.status().isConfirmation() && !result.isIsolated()) {
             advance(result); // first: the note replaces a refusal of the same transaction
             confirm(result);
         }
@@ -104,7 +104,8 @@ final class TargetAnswers {
     private void forget(long index, BackendId backend) {
         Map<BackendId, TargetResult> toTransaction = Objects.requireNonNull(results.get(index));
         TargetResult forgotten = Objects.requireNonNull(toTransaction.remove(backend));
-        if (forgotten.isIsolated() && forgotten.status() != TargetResult.Status.APPLIED) {
+        if (forgotten.status() == TargetResult.Status.DIFFERS
+                || (forgotten.isIsolated() && forgotten.status() != TargetResult.Status.APPLIED)) {
             // Without its note, the newest confirmation would answer for it with "applied".
             applied.computeIfPresent(
                     backend,

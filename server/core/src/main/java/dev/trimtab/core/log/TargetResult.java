@@ -32,6 +32,9 @@ public record TargetResult(
     /** Kept of each backend, in place of {@link #KEPT}. */
     public static final int PENDING_KEPT = 1000;
 
+    /** The stored form has no code for {@link Status#DIFFERS}. It is a confirmation whose message begins so, which every release can read. */
+    public static final String NOT_AS_SENT = "not as sent: ";
+
     private static final int MESSAGE_MAX = 1000;
 
     /** The status of the transaction at the target. */
@@ -48,7 +51,14 @@ public record TargetResult(
         /** An adapter has it, and its systems do not have it yet. It is no answer: {@link Outcomes#of} leaves it out. */
         PENDING,
         /** An adapter has handed it on, and cannot read whether it is in effect. */
-        NOT_VERIFIED;
+        NOT_VERIFIED,
+        /** A device confirmed it, and shows something else. The message begins with {@link #NOT_AS_SENT}. */
+        DIFFERS;
+
+        /** Whether the backend has taken the revision. */
+        public boolean isConfirmation() {
+            return this == APPLIED || this == DIFFERS;
+        }
 
         /** As the API writes it. */
         public String word() {

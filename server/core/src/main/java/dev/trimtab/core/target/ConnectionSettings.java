@@ -1,6 +1,8 @@
 package dev.trimtab.core.target;
 
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -98,9 +100,29 @@ public record ConnectionSettings(
      * The settings for drift.
      *
      * @param interval between two looks
+     * @param readsBack whether a device is read after each change
+     * @param strictPaths where additions by others to our entries and ordered lists are drift
+     * @param hashedPaths the leaves that the device stores in another form, beside those that the model marks
      */
-    public record Drift(Policy policy, Duration interval) {
+    public record Drift(
+            Policy policy,
+            Duration interval,
+            boolean readsBack,
+            List<RulePattern> strictPaths,
+            List<RulePattern> hashedPaths) {
         public static final Drift DEFAULT = new Drift(Policy.CORRECT, Duration.ofMinutes(5));
+
+        public Drift(Policy policy, Duration interval) {
+            this(policy, interval, true, List.of(), List.of());
+        }
+
+        public boolean isStrict(Path node) {
+            return strictPaths.stream().anyMatch(pattern -> pattern.covers(node));
+        }
+
+        public boolean isHashed(Path leaf) {
+            return hashedPaths.stream().anyMatch(pattern -> pattern.covers(leaf));
+        }
 
         /** The reaction to drift. */
         public enum Policy {

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -12,13 +14,18 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Reads a shared device while one change is planned, and caches the answers. Not thread-safe. */
+/** Reads a device at one moment, such as while a change is planned, and caches the answers. Not thread-safe. */
 public final class DeviceReads {
+    /** Beyond this many paths in one request, the nodes above them are read. */
+    private static final int PATHS_MAX = 16;
+
     private final Backend backend;
     private final Map<Path, List<Reading>> answers = new HashMap<>();
     private final Map<Path, PresentTree> trees = new HashMap<>();
@@ -45,6 +52,66 @@ public final class DeviceReads {
         return PresentTree.of(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
     }
 
+    /** The device's configuration at some places, and perhaps more, in one exchange. */
+    public PresentTree at(List<Path> places, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        LoadedModel model = intended.model();
+        List<Path> paths = readable(model, places.stream());
+        while (!areExact() && paths.size() > PATHS_MAX && depth(paths) > 1) {
+            int deepest = depth(paths);
+            paths = readable(
+                    model, paths.stream().map(path -> path.elements().size() == deepest ? path.parent() : path));
+        }
+        return PresentTree.of(model, paths.isEmpty() ? List.of() : backend.read(paths), intended.root());
+    }
+
+    private static int depth(List<Path> paths) {
+        return paths.stream().mapToInt(path -> path.elements().size()).max().orElse(0);
+    }
+
+    private List<Path> readable(LoadedModel model, Stream<Path> places) {
+        return ChangedPaths.outermost(places.filter(place -> Nodes.isKnown(model, place))
+                .map(place -> readable(model, place))
+                .toList());
+    }
+
+    /** A whole list has no path. Some gNMI devices have none for an inner container, or for an entry of an ordered list. */
+    private Path readable(LoadedModel model, Path place) {
+        if (place.hasWildcard()) {
+            return readable(model, place.parent());
+        }
+        Instance at = PathResolver.logged(model, place);
+        Kind kind = at.schema().kind();
+        Path around = areExact() ? place : aroundOrderedLists(at);
+        if (!around.equals(place)) {
+            return readable(model, around);
+        }
+        boolean isInner =
+                !areExact() && kind == Kind.CONTAINER && place.elements().size() > 1;
+        return isInner || (kind == Kind.LIST && !at.isEntry()) ? readable(model, place.parent()) : place;
+    }
+
+    /** The device's configuration in all top nodes in which some configurations have something. Each is one request, to bound its size. */
+    public PresentTree all(List<TargetSnapshot> configurations, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<Reading> readings = new ArrayList<>();
+        for (Path top : ChangedPaths.outermost(configurations.stream()
+                .filter(one -> one.model().equals(intended.model()))
+                .flatMap(DeviceReads::tops)
+                .toList())) {
+            readings.addAll(read(top));
+        }
+        return PresentTree.of(intended.model(), readings, intended.root());
+    }
+
+    /** The containers at the top that have something; the root where there are lists, which have no path of their own. */
+    private static Stream<Path> tops(TargetSnapshot configuration) {
+        List<Match> top = Nodes.below(configuration, Instance.root(configuration.model()));
+        return top.stream().allMatch(one -> one.instance().schema().kind() == Kind.CONTAINER)
+                ? top.stream().map(one -> one.instance().path())
+                : Stream.of(Path.ROOT);
+    }
+
     /** See {@link Backend#readsExactly}. */
     boolean areExact() {
         return backend.readsExactly();
@@ -57,6 +124,14 @@ public final class DeviceReads {
                 .tree()
                 .readNode(node.id())
                 .isPresent();
+    }
+
+    /** Whether the device shows other entries of an entry's list, or anything beside a container. It would then show the node, if it had it. */
+    boolean showsSiblings(Instance node, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        Path parent = node.path().parent();
+        PresentTree present = PresentTree.of(intended.model(), at(PathResolver.logged(intended.model(), parent)), null);
+        return present.tree().readNode(node.id().coerceParent()).isPresent();
     }
 
     /** A tree with all that the device has of an ordered list; empty if it does not tell. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 
 /** An ordered list as a shared device has it. A change cannot move an entry: it is deleted and appended. */
@@ -59,23 +60,24 @@ final class ListOnDevice {
      * The updates that put back what others have configured in an entry.
      *
      * @param ours all that this server may have sent, or is sending
+     * @param unwanted the nodes of others that are deleted
      * @throws BackendRefusedException if the entry has nodes that the model does not know
      */
-    List<Update> ofOthers(Path entry, List<TargetSnapshot> ours) throws BackendRefusedException {
+    List<Update> ofOthers(Path entry, List<TargetSnapshot> ours, Set<Path> unwanted) throws BackendRefusedException {
         for (Violation unknown : present.foreign()) {
             if (entry.contains(unknown.path())) {
                 throw cannotMove(list, "the model does not know " + unknown.path() + " in its entries");
             }
         }
         List<Update> updates = new ArrayList<>();
-        collect(requireNonNull(entries.get(entry)), ours, updates);
+        collect(requireNonNull(entries.get(entry)), ours, unwanted, updates);
         return updates;
     }
 
-    private void collect(Match node, List<TargetSnapshot> ours, List<Update> updates) {
+    private void collect(Match node, List<TargetSnapshot> ours, Set<Path> unwanted, List<Update> updates) {
         Instance at = node.instance();
         SchemaNode schema = at.schema();
-        if (!schema.config()) {
+        if (!schema.config() || unwanted.contains(at.path())) {
             return;
         }
         boolean isOurs = ours.stream().anyMatch(one -> !Nodes.at(one, at.path()).isEmpty());
@@ -83,7 +85,7 @@ final class ListOnDevice {
                 node.node() instanceof DataContainerNode && (isOurs || !(at.isEntry() || schema.presence()));
         if (holdsOthers) {
             PathResolver.expand(model, at.path().child(PathElement.ANY), present.root())
-                    .forEach(child -> collect(child, ours, updates));
+                    .forEach(child -> collect(child, ours, unwanted, updates));
         } else if (!isOurs && !Nodes.isDefault(schema, node.node())) {
             updates.add(Updates.of(at, node.node()));
         }

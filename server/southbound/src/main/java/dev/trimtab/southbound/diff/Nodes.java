@@ -10,6 +10,8 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 
 /** Looks nodes up in a configuration whose model may not have them. */
 public final class Nodes {
@@ -40,6 +43,26 @@ public final class Nodes {
     /** The children of a container or list entry, of lists the entries. */
     public static List<Match> below(TargetSnapshot snapshot, Instance at) {
         return at(snapshot, at.path().child(PathElement.ANY));
+    }
+
+    /** Whether a node has a value, and no children. */
+    public static boolean isValue(SchemaNode schema) {
+        return switch (schema.kind()) {
+            case LEAF, LEAF_LIST, ANYDATA -> true;
+            case ROOT, CONTAINER, LIST -> false;
+        };
+    }
+
+    /** Whether a node exists for its own sake: a list entry, or a container with presence. */
+    public static boolean isEntity(Instance at) {
+        return at.isEntry() || at.schema().presence();
+    }
+
+    /** Counts leaves. A leaf-list counts as one, and so does a container that is empty. */
+    public static long leaves(NormalizedNode node) {
+        return node instanceof NormalizedNodeContainer<?> parent && !(node instanceof LeafSetNode<?>)
+                ? Math.max(1, parent.body().stream().mapToLong(Nodes::leaves).sum())
+                : 1;
     }
 
     /** Whether the model has a node that {@code path} can name. */
@@ -70,9 +93,22 @@ public final class Nodes {
     }
 
     /** Whether a path is at or below another, which may name a list as a whole. */
-    static boolean isWithin(Path path, Path top) {
+    public static boolean isWithin(Path path, Path top) {
         return Stream.iterate(path, at -> !at.isRoot(), Path::parent)
                 .anyMatch(at -> at.equals(top) || list(at).equals(top));
+    }
+
+    /** A configuration with some edits, which is only for a device. */
+    static TargetSnapshot edited(TargetSnapshot configuration, List<Edit> edits) {
+        return edits.isEmpty()
+                ? configuration
+                : new TargetSnapshot(
+                        configuration.target(),
+                        configuration.served(),
+                        configuration.revision(),
+                        configuration.transaction(),
+                        configuration.time(),
+                        TreeEdits.applied(configuration.intended(), configuration.model(), edits));
     }
 
     /** The list of an entry. */

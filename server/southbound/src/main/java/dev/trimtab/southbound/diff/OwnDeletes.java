@@ -11,10 +11,15 @@ import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.LeftBehind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,6 +34,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
  */
 public final class OwnDeletes {
     private final DeviceReads device;
+    private final Basis basis;
     private final List<TargetSnapshot> held;
     private final TargetSnapshot intended;
     private final SharedLeafLists leafLists;
@@ -37,11 +43,12 @@ public final class OwnDeletes {
 
     private final List<Match> rests = new ArrayList<>();
     private final Set<Path> paths = new LinkedHashSet<>();
-    private final Set<Path> leftBehind = new LinkedHashSet<>();
+    private final Map<Path, LeftBehind> leftBehind = new LinkedHashMap<>();
 
     /** @param held every configuration of which the backend may have something */
     OwnDeletes(
             DeviceReads device,
+            Basis basis,
             List<TargetSnapshot> held,
             TargetSnapshot intended,
             SharedLeafLists leafLists,
@@ -50,6 +57,7 @@ public final class OwnDeletes {
                 .forEach(prior::add));
         this.leafLists = leafLists;
         this.device = device;
+        this.basis = basis;
         this.held = held;
         this.intended = intended;
     }
@@ -87,9 +95,9 @@ public final class OwnDeletes {
         return List.copyOf(rests);
     }
 
-    /** The outermost entries that stay, because others use them or the device does not tell. */
-    List<Path> leftBehind() {
-        return List.copyOf(leftBehind);
+    /** The outermost nodes that stay, because others use them or the device does not show them. */
+    Map<Path, LeftBehind> leftBehind() {
+        return Collections.unmodifiableMap(leftBehind);
     }
 
     /** Adds what has to go at {@code place} before the intended configuration is merged into the backend's. */
@@ -112,11 +120,20 @@ public final class OwnDeletes {
         }
     }
 
-    private boolean mayBeThere(Instance entry, TargetSnapshot before) throws BackendUnavailableException {
+    /** Why an entry that is not ours alone stays; empty if the device is known to lack it. What it does not show is unknown. */
+    private Optional<LeftBehind> whyItStays(Instance entry, TargetSnapshot before) throws BackendUnavailableException {
         try {
-            return device.has(entry, before);
+            if (device.has(entry, before)) {
+                return Optional.of(LeftBehind.SHARED);
+            }
+            boolean hasArrived = basis.confirmed()
+                    .filter(one -> !Nodes.at(one, entry.path()).isEmpty())
+                    .isPresent();
+            return basis.memory().hides(entry.path()) || (hasArrived && !device.showsSiblings(entry, before))
+                    ? Optional.of(LeftBehind.NOT_SHOWN)
+                    : Optional.empty();
         } catch (BackendRefusedException e) {
-            return true;
+            return Optional.of(LeftBehind.SHARED);
         }
     }
 
@@ -128,11 +145,7 @@ public final class OwnDeletes {
         if (path.hasWildcard()) {
             return; // a key whose value is "*" would name every entry
         }
-        boolean isLeaf = switch (at.schema().kind()) {
-            case LEAF, LEAF_LIST, ANYDATA -> true;
-            case ROOT, CONTAINER, LIST -> false;
-        };
-        if (isLeaf) {
+        if (Nodes.isValue(at.schema())) {
             boolean isNeeded = others != null
                     && at.schema().mandatory()
                     && at.schema().choices().isEmpty();
@@ -149,16 +162,16 @@ public final class OwnDeletes {
             return;
         }
         Predicate<Path> used = others;
-        if (at.isEntry() || at.schema().presence()) {
+        if (Nodes.isEntity(at)) {
             used = others == null
-                    ? ForeignConfig.in(at, before.model(), held, device).or(prior::contains)
+                    ? ForeignConfig.in(at, before, held, device, basis.memory()).or(prior::contains)
                     : others;
             if (!used.test(path)) {
                 paths.add(path);
                 return;
             }
-            if (others == null && !prior.contains(path) && mayBeThere(at, before)) {
-                leftBehind.add(path);
+            if (others == null && !prior.contains(path)) {
+                whyItStays(at, before).ifPresent(why -> leftBehind.put(path, why));
             }
         }
         for (Match child : Nodes.below(before, at)) {

@@ -7,11 +7,13 @@ import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.CanonicalValues;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,8 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
  * @param foreign what does not
  */
 public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
+    private static final String UNREADABLE = "unreadable";
+
     public PresentTree {
         foreign = List.copyOf(foreign);
     }
@@ -48,6 +52,9 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
                 Path path = CanonicalPaths.of(model, reading.path(), intended);
                 Decoded decoded = FittingReader.read(model, path, reading.value());
                 foreign.addAll(decoded.violations());
+                reading.unreadable()
+                        .forEach((node, reason) -> foreign.add(
+                                new Violation(spelled(model, node, intended), UNREADABLE, null, reason, null)));
                 if (decoded.node() != null) {
                     Instance at = PathResolver.resolve(model, path);
                     NormalizedNode node = at.schema().isKey()
@@ -61,6 +68,13 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
         }
         return new PresentTree(
                 TreeEdits.after(draft.finish()), foreign.stream().distinct().toList());
+    }
+
+    private static Path spelled(LoadedModel model, Path node, @Nullable NormalizedNode intended) {
+        return Nodes.isKnown(model, node)
+                ? PathResolver.resolve(model, CanonicalPaths.of(model, node, intended))
+                        .path()
+                : node;
     }
 
     /** A key leaf has the spelling of its path. */
@@ -86,7 +100,37 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
         return new Violation(path, "unknown-element", null, reason, null);
     }
 
-    public boolean isEmpty() {
+    /** Whether the device has a value at or above a node that could not be decoded. */
+    public boolean isUnreadable(Path node) {
+        return foreign.stream().anyMatch(one -> one.rule().equals(UNREADABLE) && Nodes.isWithin(node, one.path()));
+    }
+
+    /** Whether the device has a value at a node that its type does not take. */
+    public boolean isUnfit(Path node) {
+        return foreign.stream()
+                .anyMatch(one -> !one.rule().equals(UNREADABLE) && one.path().equals(node));
+    }
+
+    /**
+     * Whether the device shows a node as configuration. In OpenConfig's lists an entry without {@code config} is only state.
+     *
+     * @param isExact see {@link Backend#readsExactly}
+     */
+    public boolean configures(Instance node, boolean isExact) {
+        SchemaNode config = isExact ? null : node.schema().child("config");
+        boolean hasConfig = config != null
+                && config.kind() == SchemaNode.Kind.CONTAINER
+                && config.choices().isEmpty();
+        return tree.readNode(config != null && hasConfig ? node.id().node(config.id()) : node.id())
+                .isPresent();
+    }
+
+    /** False if it has something, and none of it fits the model. It has then lost our configuration, or uses another model. */
+    public boolean isUnderstood() {
+        return !isEmpty() || foreign.isEmpty();
+    }
+
+    private boolean isEmpty() {
         return tree.readNode(YangInstanceIdentifier.of())
                 .map(root -> ((DataContainerNode) root).isEmpty())
                 .orElse(true);

@@ -49,7 +49,7 @@ final class PriorReader {
     private final Set<NodeKey> unread;
 
     /** @param values what is saved already; it is added to */
-    PriorReader(PriorValues.Basis basis, TargetSnapshot intended, DeviceReads device, Map<NodeKey, Saved> values) {
+    PriorReader(Basis basis, TargetSnapshot intended, DeviceReads device, Map<NodeKey, Saved> values) {
         this.sent = basis.sent();
         this.claims = basis.claims();
         this.intended = intended;
@@ -229,7 +229,7 @@ final class PriorReader {
     private Stream<Match> configured(Path path, NormalizedNode present) {
         return PathResolver.expand(model, path, present).stream().filter(found -> {
             SchemaNode schema = found.instance().schema();
-            boolean mayBeState = found.instance().isEntry() && !device.areExact() && ForeignConfig.mayBeState(schema);
+            boolean mayBeState = found.instance().isEntry() && !device.areExact() && Additions.mayBeState(schema);
             return schema.config() && !mayBeState && !schema.isSecret() && !Nodes.isDefault(schema, found.node());
         });
     }

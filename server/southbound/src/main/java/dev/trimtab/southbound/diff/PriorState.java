@@ -36,7 +36,7 @@ final class PriorState {
     private final Map<NodeKey, Saved> values;
 
     /** Brings the stored values up to the change at some places. It blocks. */
-    PriorState(PriorValues.Basis basis, TargetSnapshot intended, List<Path> places, DeviceReads device)
+    PriorState(Basis basis, TargetSnapshot intended, List<Path> places, DeviceReads device)
             throws BackendRefusedException, BackendUnavailableException {
         this.sent = basis.sent();
         this.claims = basis.claims();

@@ -3,13 +3,11 @@ package dev.trimtab.southbound.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
-import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
@@ -63,14 +61,6 @@ public final class PriorValues {
         /** It is on its way back to the device. */
         NOTHING
     }
-
-    /**
-     * The inputs for planning a change.
-     *
-     * @param sent every configuration of which the device may have something
-     * @param isFirst whether the device has confirmed none. It may then have the output of an earlier server, as after a recovery.
-     */
-    public record Basis(PriorValues prior, List<TargetSnapshot> sent, boolean isFirst, Claims claims) {}
 
     /** The saved nodes of all backends of a target. */
     public static Map<NodeKey, Saved> of(RecordStore store, TargetId target) {

@@ -3,20 +3,24 @@ package dev.trimtab.southbound.diff;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
-import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendChange.Update;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.LeftBehind;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -32,30 +36,39 @@ public final class SharedDeviceDiff {
     private final DeviceReads device;
     private final List<TargetSnapshot> held;
     private final TargetSnapshot intended;
+
+    /** The same without the values that the device has as their hash. Each write would make another hash. */
+    private final TargetSnapshot unwritten;
+
+    private final List<Path> places;
     /** Whether the backend has one of {@link #held}, node by node; otherwise it may have lost any of it. */
     private final boolean hasHeld;
 
     private final OwnDeletes deletes;
     private final List<Match> restored;
+    private final Set<Path> unwanted;
     private final List<Path> moved = new ArrayList<>();
     private final List<Update> updates = new ArrayList<>();
 
     private SharedDeviceDiff(
-            Backend backend,
+            DeviceReads device,
             List<TargetSnapshot> held,
             TargetSnapshot intended,
-            PriorValues.Basis basis,
+            Basis basis,
             List<Path> places,
             boolean hasHeld)
             throws BackendRefusedException, BackendUnavailableException {
-        this.device = new DeviceReads(backend);
+        this.device = device;
+        this.places = places;
         var prior = new PriorState(basis, intended, places, device);
         this.restored = prior.restored();
         var leafLists = new SharedLeafLists(device, held, prior.released());
         this.held = held;
-        this.intended = leafLists.addTo(intended, basis.claims(), places);
+        this.intended = leafLists.addTo(intended, basis, places);
+        this.unwritten = hasHeld ? this.intended : Nodes.edited(this.intended, hashed(basis.memory()));
+        this.unwanted = hasHeld ? Set.of() : unwanted(basis);
         this.hasHeld = hasHeld;
-        this.deletes = new OwnDeletes(device, held, this.intended, leafLists, prior.released());
+        this.deletes = new OwnDeletes(device, basis, held, this.intended, leafLists, prior.released());
         for (Path place : places) {
             add(place);
         }
@@ -68,9 +81,9 @@ public final class SharedDeviceDiff {
      * @throws BackendRefusedException when entries cannot be moved without losing what others have configured
      */
     public static SharedDeviceDiff whole(
-            List<TargetSnapshot> held, TargetSnapshot intended, PriorValues.Basis basis, Backend backend)
+            List<TargetSnapshot> held, TargetSnapshot intended, Basis basis, DeviceReads device)
             throws BackendRefusedException, BackendUnavailableException {
-        return new SharedDeviceDiff(backend, held, intended, basis, List.of(Path.ROOT), false);
+        return new SharedDeviceDiff(device, held, intended, basis, List.of(Path.ROOT), false);
     }
 
     /**
@@ -81,14 +94,73 @@ public final class SharedDeviceDiff {
      * @throws BackendRefusedException as {@link #whole}
      */
     public static SharedDeviceDiff between(
-            List<TargetSnapshot> held,
-            TargetSnapshot intended,
-            PriorValues.Basis basis,
-            List<Path> touched,
-            Backend backend)
+            List<TargetSnapshot> held, TargetSnapshot intended, Basis basis, List<Path> touched, DeviceReads device)
             throws BackendRefusedException, BackendUnavailableException {
         List<Path> places = ChangedPaths.places(intended.model(), touched, list -> placesEntries(held, intended, list));
-        return new SharedDeviceDiff(backend, held, intended, basis, ChangedPaths.outermost(places), true);
+        return new SharedDeviceDiff(device, held, intended, basis, ChangedPaths.outermost(places), true);
+    }
+
+    /** The deletes of the leaves whose hash the device still has from the time when it got their present value. */
+    private List<Edit> hashed(DeviceMemory memory) throws BackendUnavailableException {
+        List<Match> leaves = memory.within(Path.ROOT).stream()
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.HASHED)
+                .flatMap(fact -> Nodes.at(intended, fact.path()).stream())
+                .filter(leaf -> held.stream().allMatch(one -> Nodes.isIn(one, leaf)))
+                .toList();
+        if (leaves.isEmpty()) {
+            return List.of();
+        }
+        try {
+            PresentTree present = device.all(ours(), intended);
+            return leaves.stream()
+                    .map(Match::instance)
+                    .flatMap(at -> present.tree().readNode(at.id()).stream()
+                            .<Edit>map(hash -> new Edit.Delete(at.path(), JsonWriter.text(at.schema(), hash))))
+                    .filter(shown -> memory.knows(DeviceMemory.Kind.HASHED, shown.path(), shown.before()))
+                    .toList();
+        } catch (BackendRefusedException _) {
+            return List.of();
+        }
+    }
+
+    /** What others have added at strict paths. A leaf-list loses their values by being written. */
+    private Set<Path> unwanted(Basis basis) throws BackendUnavailableException {
+        if (basis.strictPaths().isEmpty()) {
+            return Set.of();
+        }
+        try {
+            return new Additions(intended.model(), ours(), device.all(ours(), intended), device.areExact())
+                    .at(Path.ROOT).stream()
+                            .filter(added ->
+                                    !basis.memory().knows(DeviceMemory.Kind.ADDED, added.path(), added.before()))
+                            .map(Edit::path)
+                            .filter(path -> basis.isStrict(path)
+                                    && !path.hasWildcard()
+                                    && Nodes.at(intended, path).isEmpty())
+                            .collect(Collectors.toCollection(LinkedHashSet::new));
+        } catch (BackendRefusedException _) {
+            return Set.of();
+        }
+    }
+
+    private List<TargetSnapshot> ours() {
+        return Stream.concat(held.stream(), Stream.of(intended)).toList();
+    }
+
+    /** The nodes at which the change writes or deletes. */
+    public List<Path> places() {
+        return places;
+    }
+
+    /** The deleted nodes of ours at which nothing is written back. */
+    public List<Path> removed() {
+        List<Path> written = Stream.concat(deletes.rests().stream(), restored.stream())
+                .map(theirs -> theirs.instance().path())
+                .toList();
+        return deletes.paths().stream()
+                .filter(path ->
+                        Nodes.at(intended, path).isEmpty() && written.stream().noneMatch(path::contains))
+                .toList();
     }
 
     /** The values of others are written back first, so that another case of their choice wins. Those in moved entries come after the entry. */
@@ -102,20 +174,20 @@ public final class SharedDeviceDiff {
         }
         return new BackendChange(
                 term,
-                ImmutableList.copyOf(Iterables.concat(deletes.paths(), moved)),
+                ImmutableList.copyOf(Iterables.concat(deletes.paths(), unwanted, moved)),
                 List.of(),
                 ImmutableList.copyOf(Iterables.concat(first, updates, last)));
     }
 
-    /** The entries that are deleted here and stay on the device, because others have configured something in them. */
-    public List<Path> leftBehind() {
+    /** The entries that are deleted here and stay on the device. */
+    public Map<Path, LeftBehind> leftBehind() {
         return deletes.leftBehind();
     }
 
     private void add(Path place) throws BackendRefusedException, BackendUnavailableException {
         deletes.add(place);
         Instance at = PathResolver.resolve(intended.model(), place);
-        Optional<NormalizedNode> node = intended.read(at.id());
+        Optional<NormalizedNode> node = unwritten.read(at.id());
         if (node.isPresent()) {
             send(new Match(at, node.get()));
         }
@@ -147,7 +219,7 @@ public final class SharedDeviceDiff {
             return;
         }
         Set<Path> lists = new LinkedHashSet<>();
-        for (Match child : Nodes.below(intended, parent.instance())) {
+        for (Match child : Nodes.below(unwritten, parent.instance())) {
             if (child.instance().isEntry() && child.instance().schema().orderedByUser()) {
                 lists.add(Nodes.list(child.instance().path()));
             } else {
@@ -173,7 +245,7 @@ public final class SharedDeviceDiff {
         Optional<ListOnDevice> present =
                 !hasHeld || placesEntries(held, intended, list.path()) ? read(list) : Optional.empty();
         int inPlace = present.map(one -> one.inPlace(entries)).orElse(entries.size());
-        for (Match entry : entries.subList(0, inPlace)) {
+        for (Match entry : Nodes.at(unwritten, list.path()).subList(0, inPlace)) {
             send(entry);
         }
         if (present.isPresent() && inPlace < entries.size()) {
@@ -191,13 +263,12 @@ public final class SharedDeviceDiff {
 
     private void append(Instance list, List<Match> entries, ListOnDevice present) throws BackendRefusedException {
         updates.add(Updates.ofEntries(list, entries));
-        List<TargetSnapshot> ours =
-                Stream.concat(held.stream(), Stream.of(intended)).toList();
+
         for (Match entry : entries) {
             Path path = entry.instance().path();
             if (present.has(path)) {
                 moved.add(path);
-                updates.addAll(present.ofOthers(path, ours));
+                updates.addAll(present.ofOthers(path, ours(), unwanted));
             }
         }
     }

@@ -14,7 +14,6 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -56,7 +55,7 @@ public final class SharedLeafLists {
     }
 
     /** The values of one leaf-list that another one has too, in their order. */
-    public static NormalizedNode common(SchemaNode schema, NormalizedNode one, NormalizedNode other) {
+    static NormalizedNode common(SchemaNode schema, NormalizedNode one, NormalizedNode other) {
         Set<String> wanted = texts(schema, other).collect(Collectors.toSet());
         return LeafLists.node(
                 schema,
@@ -70,14 +69,16 @@ public final class SharedLeafLists {
      *
      * @throws BackendRefusedException if one of them has changed, and the device cannot be read
      */
-    TargetSnapshot addTo(TargetSnapshot intended, Claims claims, List<Path> places)
+    TargetSnapshot addTo(TargetSnapshot intended, Basis basis, List<Path> places)
             throws BackendRefusedException, BackendUnavailableException {
+        Claims claims = basis.claims();
         List<Edit> edits = new ArrayList<>();
         for (Path place : places) {
             List<Match> lists = claims.within(place)
                     .filter(claim -> claim.node().value().isPresent())
                     .map(claim -> claim.node().path())
                     .distinct()
+                    .filter(list -> !basis.isStrict(list))
                     .flatMap(list -> Nodes.at(intended, list).stream())
                     .filter(list -> isShared(list, claims))
                     .toList();
@@ -87,15 +88,7 @@ public final class SharedLeafLists {
                         .ifPresent(theirs -> edits.add(merged(list, theirs)));
             }
         }
-        return edits.isEmpty()
-                ? intended
-                : new TargetSnapshot(
-                        intended.target(),
-                        intended.served(),
-                        intended.revision(),
-                        intended.transaction(),
-                        intended.time(),
-                        TreeEdits.applied(intended.intended(), intended.model(), edits));
+        return Nodes.edited(intended, edits);
     }
 
     /** One question for all of them. Empty if the device does not tell, and was sent the same values before. */

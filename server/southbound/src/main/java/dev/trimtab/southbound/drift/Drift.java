@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The differences between a backend and its configuration.
@@ -23,19 +24,23 @@ import java.util.Optional;
  * @param edits what would lead the backend back, at most {@value #EDITS_MAX}
  * @param count how many differences there are, listed or not
  * @param unfit differences at an adapter's systems that the model cannot hold: they are shown, and never adopted
- * @param hasAdditions whether a {@link Edit.Delete} is a value that somebody added at the backend; otherwise a late Set left it there
+ * @param leftovers the paths of the deletes that remove what a late Set has left. They are never adopted
+ * @param additions what others have added inside our entries and ordered lists, where that is no drift; at most {@value #EDITS_MAX}
  */
-public record Drift(Instant checked, List<Edit> edits, int count, List<Edit> unfit, boolean hasAdditions) {
+public record Drift(
+        Instant checked, List<Edit> edits, int count, List<Edit> unfit, Set<Path> leftovers, List<Edit> additions) {
     static final int EDITS_MAX = 1000;
 
     public Drift {
         edits = List.copyOf(edits);
         unfit = List.copyOf(unfit);
+        leftovers = Set.copyOf(leftovers);
+        additions = List.copyOf(additions);
     }
 
-    /** The drift of a device. */
+    /** Drift that can all be adopted. */
     public Drift(Instant checked, List<Edit> edits, int count) {
-        this(checked, edits, count, List.of(), false);
+        this(checked, edits, count, List.of(), Set.of(), List.of());
     }
 
     /**
@@ -68,7 +73,7 @@ public record Drift(Instant checked, List<Edit> edits, int count, List<Edit> unf
         Optional<String> configured = now.read(at.id()).map(node -> JsonWriter.text(at.schema(), node));
         return edit instanceof Edit.Put put
                 ? configured.equals(Optional.of(put.json()))
-                : hasAdditions && configured.isEmpty() && isEntryConfigured(at.path(), now);
+                : !leftovers.contains(at.path()) && configured.isEmpty() && isEntryConfigured(at.path(), now);
     }
 
     /** An addition does not bring back a list entry that was deleted since. */

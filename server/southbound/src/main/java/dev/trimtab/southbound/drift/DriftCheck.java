@@ -1,75 +1,67 @@
 package dev.trimtab.southbound.drift;
 
-import com.google.common.collect.Iterables;
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.Match;
-import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Inspection;
-import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Additions;
+import dev.trimtab.southbound.diff.Comparison;
+import dev.trimtab.southbound.diff.DeviceMemory;
+import dev.trimtab.southbound.diff.DeviceReads;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.Notation;
-import dev.trimtab.southbound.diff.OwnDeletes;
 import dev.trimtab.southbound.diff.PresentTree;
 import dev.trimtab.southbound.diff.SharedLeafLists;
 import dev.trimtab.southbound.diff.StaleNodes;
-import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.state.Observation;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
-import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
-import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
-import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
 
-/**
- * Compares a backend's configuration with the one that it was sent, using the model. Another notation of a value, an omitted default and an
- * insignificant order are no drift. Configuration by others is ignored.
- */
+/** Reads a device, and tells drift from what the device itself has made of its configuration and from what others may add. */
 final class DriftCheck {
     private final TargetSnapshot given;
-    private final Claims claims;
+    private final ConnectionSettings.Drift settings;
+    private final DeviceMemory memory;
     private final PresentTree present;
-    /** Lists that their user orders, and whether the order is another one. */
-    private final Map<Path, Boolean> moved = new HashMap<>();
-
     private final List<Edit> edits = new ArrayList<>();
-
-    /** How many of the leaves that it was given the backend has, with whatever value, and how many it lacks. */
-    private long kept;
-
-    private long lost;
+    private final List<Edit> additions = new ArrayList<>();
+    private final List<Path> unknown = new ArrayList<>();
 
     /**
      * The result of a comparison.
      *
      * @param edits what would lead the backend back
-     * @param hasLostMost whether it lacks most of what it was given. After a reset it may well have something: what it has from the factory,
-     *     and what was changed since
-     * @param isUnderstood false if it has something, and none of it fits the model. It has then lost our configuration, or uses another
-     * model
      * @param unfit see {@link Drift#unfit}
+     * @param leftovers see {@link Drift#leftovers}
+     * @param additions see {@link Drift#additions}
+     * @param unknown the nodes that the device does not show, or whose values cannot be read
+     * @param hasLostMost whether it lacks most of what it was given
+     * @param isUnderstood see {@link PresentTree#isUnderstood}
      */
-    record Found(List<Edit> edits, List<Edit> unfit, boolean hasLostMost, boolean isUnderstood) {}
+    record Found(
+            List<Edit> edits,
+            List<Edit> unfit,
+            Set<Path> leftovers,
+            List<Edit> additions,
+            List<Path> unknown,
+            boolean hasLostMost,
+            boolean isUnderstood) {}
 
-    private DriftCheck(TargetSnapshot given, Claims claims, PresentTree present) {
-        this.claims = claims;
+    private DriftCheck(BackendContext context, TargetSnapshot given, PresentTree present) {
         this.given = given;
+        this.settings = context.connection().drift();
+        this.memory = context.memory();
         this.present = present;
     }
 
@@ -79,133 +71,82 @@ final class DriftCheck {
      * @param late configurations of Sets that got no answer; what only they have is a difference, too
      * @throws BackendRefusedException where it does not tell what it has
      */
-    static Found of(TargetSnapshot given, Claims claims, List<TargetSnapshot> late, Backend backend)
+    static Found of(BackendContext context, TargetSnapshot given, List<TargetSnapshot> late, Backend backend)
             throws BackendRefusedException, BackendUnavailableException {
         Inspection inspection = backend.inspection().orElse(null);
         if (inspection != null) {
             return ReportedDrift.of(given, inspection.drift());
         }
-        List<Path> parts = ChangedPaths.outermost(Stream.concat(Stream.of(given), late.stream())
-                .flatMap(one -> parts(one).stream())
-                .toList());
-        List<Reading> readings = new ArrayList<>();
-        for (Path part : parts) {
-            readings.addAll(backend.read(part));
-        }
-        if (parts.isEmpty() && Observation.modules(backend).isEmpty()) {
+        List<TargetSnapshot> ours =
+                Stream.concat(Stream.of(given), late.stream()).toList();
+        if (Nodes.below(given, Instance.root(given.model())).isEmpty()
+                && Observation.modules(backend).isEmpty()) {
             backend.read(Path.ROOT); // there is nothing to compare, but it has to answer
         }
-        PresentTree present = PresentTree.of(given.model(), readings, given.root());
-        var check = new DriftCheck(given, claims, present);
-        Nodes.below(given, Instance.root(given.model())).forEach(check::compare);
+        PresentTree present = new DeviceReads(backend).all(ours, given);
+        Claims claims = context.claimsOn(given);
+        var check = new DriftCheck(context, given, present);
+        var comparison = new Comparison(
+                given,
+                present,
+                list -> SharedLeafLists.isShared(list, claims)
+                        && !check.settings.isStrict(list.instance().path()));
+        comparison.add(Path.ROOT);
+        comparison.differences().forEach(check::addDifference);
+        check.addAdditions(new Additions(given.model(), ours, present, backend.readsExactly()).at(Path.ROOT));
+        Set<Path> leftovers = check.addLeftovers(comparison, late);
+        check.forgetShown();
+        return new Found(
+                check.edits,
+                List.of(),
+                leftovers,
+                check.additions,
+                check.unknown,
+                comparison.losesMost(check.edits),
+                present.isUnderstood());
+    }
+
+    private void addDifference(Edit.Put edit) {
+        if (edit.before() == null && (memory.hides(edit.path()) || present.isUnreadable(edit.path()))) {
+            unknown.add(edit.path());
+        } else if (!memory.knows(DeviceMemory.Kind.HASHED, edit.path(), edit.before())) {
+            edits.add(edit);
+        }
+    }
+
+    private void addAdditions(List<Edit.Delete> all) {
+        Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
+        for (Edit.Delete added : all) {
+            if (!differing.contains(added.path())
+                    && !memory.knows(DeviceMemory.Kind.ADDED, added.path(), added.before())) {
+                (settings.isStrict(added.path()) && !added.path().hasWildcard() ? edits : additions).add(added);
+            }
+        }
+    }
+
+    private Set<Path> addLeftovers(Comparison comparison, List<TargetSnapshot> late) {
+        Set<Path> paths = new HashSet<>();
         for (TargetSnapshot one : late) {
-            StaleNodes.of(one, given, Path.ROOT).forEach(node -> check.compareLeftover(one, node));
+            StaleNodes.of(one, given, Path.ROOT).stream()
+                    .flatMap(node -> comparison.leftovers(one, node))
+                    .filter(node -> paths.add(node.instance().path()))
+                    .forEach(node -> edits.add(new Edit.Delete(
+                            node.instance().path(),
+                            JsonWriter.text(node.instance().schema(), node.node()))));
         }
-        boolean isUnderstood = !present.isEmpty() || present.foreign().isEmpty();
-        return new Found(check.edits.stream().distinct().toList(), List.of(), check.lost > check.kept, isUnderstood);
+        return paths;
     }
 
-    /** The containers at the top that have something; all of it where there are lists, which have no path of their own. */
-    private static List<Path> parts(TargetSnapshot given) {
-        List<Match> top = Nodes.below(given, Instance.root(given.model()));
-        return top.stream().allMatch(one -> one.instance().schema().kind() == Kind.CONTAINER)
-                ? top.stream().map(one -> one.instance().path()).toList()
-                : List.of(Path.ROOT);
-    }
-
-    /** A node that a late Set may have added. It counts as ours if the backend has it with that very value. */
-    private void compareLeftover(TargetSnapshot late, Match node) {
-        Instance at = node.instance();
-        Optional<NormalizedNode> theirs = present.tree().readNode(at.id());
-        if (theirs.isEmpty() || given.read(at.id()).isPresent() || at.schema().isKey() || OwnDeletes.repeatsKey(node)) {
-            return;
-        }
-        if (theirs.get().equals(node.node())) {
-            if (!Nodes.isDefault(at.schema(), node.node())) {
-                edits.add(new Edit.Delete(at.path(), JsonWriter.text(at.schema(), node.node())));
-            }
-        } else if (node.node() instanceof DataContainerNode) {
-            Nodes.below(late, at).forEach(child -> compareLeftover(late, child));
-        }
-    }
-
-    private void compare(Match ours) {
-        Instance at = ours.instance();
-        if (at.path().hasWildcard() || isMoved(at)) {
-            return;
-        }
-        Optional<NormalizedNode> theirs = present.tree().readNode(at.id());
-        SchemaNode schema = at.schema();
-        boolean isLeaf = switch (schema.kind()) {
-            case LEAF, LEAF_LIST, ANYDATA -> true;
-            case ROOT, CONTAINER, LIST -> false;
-        };
-        if (isLeaf) {
-            kept += theirs.isPresent() ? 1 : 0;
-            if (theirs.isEmpty()
-                    ? !Nodes.isDefault(schema, ours.node())
-                    : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get()))) {
-                add(ours, theirs);
-            }
-        } else if (theirs.isEmpty() && (at.isEntry() || schema.presence())) {
-            add(ours, theirs);
-        } else {
-            Nodes.below(given, at).forEach(this::compare);
-        }
-    }
-
-    private NormalizedNode withoutOthers(Match ours, NormalizedNode theirs) {
-        return SharedLeafLists.isShared(ours, claims)
-                ? SharedLeafLists.common(ours.instance().schema(), theirs, ours.node())
-                : theirs;
-    }
-
-    private void add(Match ours, Optional<NormalizedNode> theirs) {
-        SchemaNode schema = ours.instance().schema();
-        String before = theirs.map(node -> JsonWriter.text(schema, node)).orElse(null);
-        edits.add(new Edit.Put(ours.instance().path(), JsonWriter.text(schema, ours.node()), before));
-        lost += theirs.isEmpty() ? leaves(ours.node()) : 0;
-    }
-
-    /** A leaf-list counts as one, and so does a container that is empty. */
-    static long leaves(NormalizedNode node) {
-        return node instanceof NormalizedNodeContainer<?> parent && !(node instanceof LeafSetNode<?>)
-                ? Math.max(
-                        1, parent.body().stream().mapToLong(DriftCheck::leaves).sum())
-                : 1;
-    }
-
-    /** Whether the entry is in a reordered list. That is reported once, and its entries are not compared. */
-    private boolean isMoved(Instance entry) {
-        if (!entry.isEntry() || !entry.schema().orderedByUser()) {
-            return false;
-        }
-        return moved.computeIfAbsent(Nodes.list(entry.path()), list -> {
-            YangInstanceIdentifier id = entry.id().coerceParent();
-            MapNode ours = (MapNode) given.read(id).orElseThrow();
-            Optional<NormalizedNode> theirs = present.tree().readNode(id);
-            if (theirs.isEmpty() || isInOrder(ours, (MapNode) theirs.get())) {
-                return false;
-            }
-            kept += leaves(theirs.get());
-            SchemaNode schema = entry.schema();
-            edits.add(new Edit.Put(list, JsonWriter.text(schema, ours), JsonWriter.text(schema, theirs.get())));
-            return true;
-        });
-    }
-
-    /** Whether the entries that both have are in the same order. */
-    private static boolean isInOrder(MapNode ours, MapNode theirs) {
-        return Iterables.elementsEqual(
-                Iterables.filter(ours.asMap().keySet(), key -> theirs.childByArg(key) != null),
-                Iterables.filter(theirs.asMap().keySet(), key -> ours.childByArg(key) != null));
-    }
-
-    private static boolean isSame(SchemaNode schema, NormalizedNode ours, NormalizedNode theirs) {
-        return UserOrder.isSame(ours, theirs)
-                || (schema.kind() == Kind.LEAF
-                        && Notation.isSame(
-                                schema.type().canonical(ours.body()),
-                                schema.type().canonical(theirs.body())));
+    /** A node that the device shows by now is not hidden, so its loss is drift again. */
+    private void forgetShown() {
+        memory.replace(
+                memory.within(Path.ROOT).stream()
+                        .filter(fact -> fact.digest().isEmpty() && fact.kind() != DeviceMemory.Kind.ADDED)
+                        .filter(fact -> Nodes.at(given, fact.path()).stream()
+                                .anyMatch(ours -> present.tree()
+                                        .readNode(ours.instance().id())
+                                        .isPresent()))
+                        .toList(),
+                List.of());
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.drift;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.runtime.controller.Controller;
@@ -14,18 +15,20 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.DeviceReads;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
 import dev.trimtab.southbound.state.StateReport;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +50,7 @@ public final class DriftWatch implements Controller {
     private final Backend backend;
     private final Backlog backlog;
     private final Adoption adoption;
-    private final BiPredicate<TargetId, Path> environment;
+
     private final TargetId target;
     private final Policy policy;
     private final Duration interval;
@@ -74,14 +77,7 @@ public final class DriftWatch implements Controller {
     /** Whether somebody has asked for a correction that is not confirmed yet. */
     private boolean isCorrecting;
 
-    /** The leaves of {@code environment} may have any value at the backend. */
-    public DriftWatch(
-            BackendContext context,
-            Backend backend,
-            Backlog backlog,
-            Adoption adoption,
-            BiPredicate<TargetId, Path> environment) {
-        this.environment = environment;
+    public DriftWatch(BackendContext context, Backend backend, Backlog backlog, Adoption adoption) {
         this.context = context;
         this.backend = backend;
         this.backlog = backlog;
@@ -250,7 +246,7 @@ public final class DriftWatch implements Controller {
             List<TargetSnapshot> late = context.lateSets().remembered().stream()
                     .filter(one -> one.model().equals(given.model()))
                     .toList();
-            DriftCheck.Found compared = DriftCheck.of(given, context.claimsOn(given), late, backend);
+            DriftCheck.Found compared = DriftCheck.of(context, given, late, backend);
             forgetRemovedEntries(given);
             if (!context.held().snapshots().equals(held)) {
                 return SOON;
@@ -273,10 +269,11 @@ public final class DriftWatch implements Controller {
     private void forgetRemovedEntries(TargetSnapshot given)
             throws BackendRefusedException, BackendUnavailableException {
         var device = new DeviceReads(backend);
-        for (Path entry : context.report().leftBehind()) {
+        for (Path entry : Maps.filterValues(context.report().leftBehind(), why -> why != LeftBehind.NOT_SHOWN)
+                .keySet()) {
             if (!Nodes.isKnown(given.model(), entry)
                     || !device.has(PathResolver.resolve(given.model(), entry), given)) {
-                context.report().leftBehind(List.of(), List.of(entry));
+                context.report().leftBehind(Map.of(), List.of(entry));
             }
         }
     }
@@ -305,8 +302,7 @@ public final class DriftWatch implements Controller {
 
     private Duration settle(DriftCheck.Found compared, long doubts) {
         List<Edit> edits = compared.edits().stream()
-                .filter(edit ->
-                        !(edit instanceof Edit.Put && edit.before() != null && environment.test(target, edit.path())))
+                .filter(edit -> !context.isEnvironment(edit))
                 .toList();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
         Drift before = found;
@@ -321,10 +317,14 @@ public final class DriftWatch implements Controller {
                 some,
                 count,
                 unfit,
-                backend.inspection().isPresent());
+                compared.leftovers(),
+                compared.additions().stream().limit(Drift.EDITS_MAX).toList());
         found = drift;
         known = true;
-        context.report().drift(count, doubts);
+        if (!compared.unknown().isEmpty()) {
+            context.report().unverified(StateReport.notShown(compared.unknown()));
+        }
+        context.report().drift(count, compared.additions().size(), doubts);
         if (count == 0) {
             return interval;
         }

@@ -8,10 +8,12 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.southbound.backend.Inspection.Difference;
+import dev.trimtab.southbound.diff.Nodes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Makes edits of the differences that an adapter has found at its systems. */
@@ -31,13 +33,13 @@ final class ReportedDrift {
             } else if (ours.isPresent()) {
                 (found == null || fits(given, at, found) ? edits : unfit)
                         .add(new Edit.Put(at.path(), JsonWriter.text(at.schema(), ours.get()), found));
-                lost += found == null ? DriftCheck.leaves(ours.get()) : 0;
+                lost += found == null ? Nodes.leaves(ours.get()) : 0;
             } else if (found != null) {
                 (fits(given, at, found) ? edits : unfit).add(new Edit.Delete(at.path(), found));
             }
         }
-        boolean hasLostMost = lost > 0 && 2 * lost > DriftCheck.leaves(given.root());
-        return new DriftCheck.Found(edits, unfit, hasLostMost, true);
+        boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
+        return new DriftCheck.Found(edits, unfit, Set.of(), List.of(), List.of(), hasLostMost, true);
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {

@@ -10,13 +10,18 @@ import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.StateReport;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
@@ -37,7 +42,16 @@ public record BackendContext(
         InstantSource clock,
         ApplyObserver observer,
         Function<TargetSnapshot, Claims> claims,
-        PriorValues prior) {
+        PriorValues prior,
+        DeviceMemory memory,
+        BiPredicate<TargetId, Path> environment) {
+    /** Whether a difference is at a leaf that may have any value at the backend. */
+    public boolean isEnvironment(Edit difference) {
+        return difference instanceof Edit.Put
+                && difference.before() != null
+                && environment.test(id.target(), difference.path());
+    }
+
     /** The claims are unknown while a model that services need is being loaded. */
     public Claims claimsOn(TargetSnapshot snapshot) throws BackendUnavailableException {
         try {

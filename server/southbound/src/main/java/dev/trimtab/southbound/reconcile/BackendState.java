@@ -7,8 +7,11 @@ import org.jspecify.annotations.Nullable;
 final class BackendState {
     static final String UNANSWERED = "a Set got no answer, and the backend has not been compared since";
 
+    static final String UNCOMPARED = "the device has not been compared since the last change";
+
     /** The configuration that the backend confirmed in this session; null if unknown. */
-    @Nullable TargetSnapshot applied;
+    @Nullable
+    TargetSnapshot applied;
 
     /** Whether the backend has refused a change since its last confirmation. */
     boolean hasRefused;
@@ -18,6 +21,10 @@ final class BackendState {
 
     /** Why a drift check is needed after the next confirmation; empty if none is. */
     String unverified = "";
+
+    /** What the device showed of the change that was sent last; null for an adapter, and if there was nothing to send. */
+    @Nullable
+    Evidence evidence;
 
     void confirmed(TargetSnapshot configuration) {
         applied = configuration;

@@ -10,10 +10,15 @@ import dev.trimtab.southbound.backend.BackendChange.Reminder;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Inspection;
+import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.Basis;
 import dev.trimtab.southbound.diff.ChangeParts;
+import dev.trimtab.southbound.diff.DeviceMemory;
+import dev.trimtab.southbound.diff.DeviceReads;
 import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.diff.PriorValues;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.SharedDeviceDiff;
+import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.SystemsBehind;
 import java.time.Instant;
@@ -36,9 +41,23 @@ final class ChangePlanner {
     /**
      * A change for the backend.
      *
-     * @param leftBehind entries that it does not delete, because others have configured something in them
+     * @param from the configurations of which the backend may have something
+     * @param places where the change writes or deletes
+     * @param removed the nodes that the backend must lack afterwards
+     * @param leftBehind the entries that it does not delete
+     * @param reads what was read of the backend so far
      */
-    record Plan(BackendChange change, List<Path> leftBehind) {}
+    record Plan(
+            BackendChange change,
+            List<TargetSnapshot> from,
+            List<Path> places,
+            List<Path> removed,
+            Map<Path, LeftBehind> leftBehind,
+            DeviceReads reads) {
+        boolean isWhole() {
+            return places.contains(Path.ROOT);
+        }
+    }
 
     ChangePlanner(BackendContext context, Backend backend, long term, BackendState state) {
         this.context = context;
@@ -77,13 +96,13 @@ final class ChangePlanner {
                         && connection.adapter() == null
                         && held.confirmed().isPresent());
         if (waiting.whole() || !hasBase) {
-            return whole(intended);
+            return whole(intended, waiting.whole());
         }
         List<TargetSnapshot> from = distinct(applied == null ? held.snapshots() : List.of(applied), lateSets.due(now));
         boolean isInDoubt = state.hasFailed || from.size() > 1;
         if (from.stream().anyMatch(one -> !one.model().equals(intended.model()))
                 || (isInDoubt && connection.exclusive() && isAdapter())) { // it may have lost its files
-            return whole(intended);
+            return whole(intended, false);
         }
         return difference(
                 from,
@@ -93,26 +112,56 @@ final class ChangePlanner {
                         .toList());
     }
 
-    private Plan whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
+    /** @param isCorrection whether it corrects drift, and so deletes what others have added at strict paths */
+    private Plan whole(TargetSnapshot intended, boolean isCorrection)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<TargetSnapshot> from = distinct(held.snapshots(), lateSets.remembered());
+        var reads = new DeviceReads(backend);
         if (!connection.exclusive()) {
-            return plan(SharedDeviceDiff.whole(
-                    distinct(held.snapshots(), lateSets.remembered()), intended, basis(intended), backend));
+            return plan(SharedDeviceDiff.whole(from, intended, basis(intended, isCorrection), reads), from, reads);
         }
         BackendChange change = Difference.whole(term, intended);
+        if (isAdapter()) {
+            return plan(change.with(Difference.reminder(term, intended, held.snapshots())));
+        }
+        // A NETCONF device is replaced by a comparison with what it shows.
+        List<Path> hidden = context.memory().within(Path.ROOT).stream()
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.HIDDEN)
+                .map(DeviceMemory.Fact::path)
+                .filter(path -> Nodes.isKnown(intended.model(), path)
+                        && Nodes.at(intended, path).isEmpty())
+                .toList();
+        List<Path> removed = from.stream()
+                .flatMap(one -> StaleNodes.of(one, intended, Path.ROOT).stream())
+                .map(node -> node.instance().path())
+                .filter(path -> Nodes.at(intended, path).isEmpty())
+                .distinct()
+                .toList();
         return new Plan(
-                isAdapter() ? change.with(Difference.reminder(term, intended, held.snapshots())) : change, List.of());
+                new BackendChange(term, hidden, change.replacements(), List.of()),
+                from,
+                List.of(Path.ROOT),
+                removed,
+                Map.of(),
+                reads);
     }
 
     /** @param touched paths of every edit from one of {@code from} to {@code intended} */
     private Plan difference(List<TargetSnapshot> from, TargetSnapshot intended, List<Path> touched)
             throws BackendRefusedException, BackendUnavailableException {
+        var reads = new DeviceReads(backend);
         if (!connection.exclusive()) {
-            return plan(SharedDeviceDiff.between(from, intended, basis(intended), touched, backend));
+            return plan(SharedDeviceDiff.between(from, intended, basis(intended, false), touched, reads), from, reads);
         }
         BackendChange change = Difference.between(term, from, intended, touched);
-        return new Plan(
-                isAdapter() ? change.with(Reminder.OF_DIFFERENCE) : Difference.forDevice(change, from, intended),
-                List.of());
+        if (isAdapter()) {
+            return plan(change.with(Reminder.OF_DIFFERENCE));
+        }
+        List<Path> places = Stream.concat(
+                        change.deletes().stream(),
+                        change.replacements().stream().map(BackendChange.Replacement::path))
+                .toList();
+        return new Plan(Difference.forDevice(change, from, intended), from, places, change.deletes(), Map.of(), reads);
     }
 
     /** The Sets that a change is sent as. An adapter would carry each part out as the whole configuration, so it never gets parts. */
@@ -127,16 +176,22 @@ final class ChangePlanner {
         return SystemsBehind.areToldWith(Observation.modules(backend));
     }
 
-    private PriorValues.Basis basis(TargetSnapshot intended) throws BackendUnavailableException {
-        return new PriorValues.Basis(
-                context.prior(),
+    private Basis basis(TargetSnapshot intended, boolean isCorrection) throws BackendUnavailableException {
+        return new Basis(
                 distinct(held.snapshots(), lateSets.remembered()),
-                held.confirmed().isEmpty(),
-                context.claimsOn(intended));
+                held.confirmed(),
+                context.claimsOn(intended),
+                context.prior(),
+                context.memory(),
+                isCorrection ? connection.drift().strictPaths() : List.of());
     }
 
-    private Plan plan(SharedDeviceDiff diff) {
-        return new Plan(diff.change(term), diff.leftBehind());
+    private Plan plan(SharedDeviceDiff diff, List<TargetSnapshot> from, DeviceReads reads) {
+        return new Plan(diff.change(term), from, diff.places(), diff.removed(), diff.leftBehind(), reads);
+    }
+
+    private Plan plan(BackendChange ofAdapter) {
+        return new Plan(ofAdapter, List.of(), List.of(), List.of(), Map.of(), new DeviceReads(backend));
     }
 
     private static List<TargetSnapshot> distinct(List<TargetSnapshot> some, List<TargetSnapshot> more) {

@@ -6,16 +6,19 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.reconcile.ChangePlanner.Plan;
+import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a change to a backend, in parts if necessary, while this node leads. Not thread-safe. */
+/** Sends a change to a backend, in parts if necessary, while this node leads. A device is then read back. Not thread-safe. */
 final class ChangeSender {
     private final BackendContext context;
     private final Backend backend;
     private final ChangePlanner planner;
     private final BackendState state;
+    private final ReadBack readBack;
 
     /** The master arbitration that was last reported; null before the first change. */
     private @Nullable Boolean arbitrates;
@@ -25,6 +28,7 @@ final class ChangeSender {
         this.backend = backend;
         this.planner = planner;
         this.state = state;
+        this.readBack = new ReadBack(context, backend);
     }
 
     /**
@@ -40,10 +44,19 @@ final class ChangeSender {
         return (context.connection().exclusive() && context.correctsDrift()) ? held.isOurs() : held.sending(intended);
     }
 
-    /** @param commit null unless the change is a confirmed commit on the device */
-    void send(TargetSnapshot intended, BackendChange change, List<Backlog.Step> steps, @Nullable TimedCommit commit)
+    /**
+     * @param change that of the plan, with its marks and origin
+     * @param commit null unless the change is a confirmed commit on the device
+     */
+    void send(
+            TargetSnapshot intended,
+            Plan plan,
+            BackendChange change,
+            List<Backlog.Step> steps,
+            @Nullable TimedCommit commit)
             throws BackendRefusedException, BackendUnavailableException {
         context.results().requireLeadership(); // a deposed leader counts no attempt
+        ReadBack.Before before = planner.isAdapter() ? null : readBack.before(intended, plan);
         ApplyObserver.Attempt attempt = context.observer()
                 .begin(
                         context.id(),
@@ -57,6 +70,16 @@ final class ChangeSender {
             throw e;
         } finally {
             attempt.end(outcome);
+        }
+        if (before != null) {
+            boolean hadHidden = plan.places().stream().anyMatch(context.memory()::hidesPartOf);
+            Evidence evidence = readBack.after(intended, plan, before);
+            state.evidence = evidence;
+            if (!evidence.differing().isEmpty() || !evidence.unknown().isEmpty() || hadHidden) {
+                state.unverified = evidence.unknown().isEmpty()
+                        ? BackendState.UNCOMPARED
+                        : StateReport.notShown(evidence.unknown());
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import dev.trimtab.southbound.state.StateReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -193,9 +194,14 @@ public final class Reconciler implements Runnable {
         if (!context.held().sending(intended)) {
             return 0;
         }
-        sender.send(intended, commit.sent().plan().change(), commit.sent().steps(), commit);
+        sender.send(
+                intended,
+                commit.sent().plan(),
+                commit.sent().plan().change(),
+                commit.sent().steps(),
+                commit);
         timed = commit;
-        recorder.provisional(intended);
+        recorder.provisional(intended, Objects.requireNonNullElse(state.evidence, Evidence.NONE));
         if (!state.unverified.isEmpty()) {
             report.unverified(state.unverified);
         }
@@ -207,6 +213,7 @@ public final class Reconciler implements Runnable {
     private long send(TargetSnapshot newest, Backlog.Waiting all, boolean followsSteps, Instant now)
             throws InterruptedException {
         report.pending();
+        state.evidence = null;
         try {
             adapter.beforeSet();
         } catch (BackendUnavailableException e) {
@@ -244,7 +251,7 @@ public final class Reconciler implements Runnable {
                     return 0;
                 }
                 BackendChange change = sequence.attributed(plan.change(), intended);
-                sender.send(intended, marks == null ? change : change.with(marks), waiting.steps(), null);
+                sender.send(intended, plan, marks == null ? change : change.with(marks), waiting.steps(), null);
                 if (marks != null) {
                     gate.accepted(intended, marks);
                 }
@@ -273,9 +280,11 @@ public final class Reconciler implements Runnable {
         state.confirmed(intended);
         context.held().confirmed(intended);
         failures = 0;
+        Evidence evidence =
+                Objects.requireNonNullElse(state.evidence, new Evidence(List.of(), List.of(), plan.leftBehind()));
         report.leftBehind(
-                plan.leftBehind(),
-                report.leftBehind().stream()
+                evidence.leftBehind(),
+                report.leftBehind().keySet().stream()
                         .filter(entry -> !Nodes.at(intended, entry).isEmpty())
                         .toList());
         if (!state.unverified.isEmpty()) {
@@ -283,7 +292,11 @@ public final class Reconciler implements Runnable {
             state.unverified = "";
             checkDrift.run();
         }
-        recorder.confirmed(intended, steps, plan, isRepeated);
+        if (isRepeated && state.evidence != null) {
+            recorder.resent(intended, evidence);
+        } else {
+            recorder.confirmed(intended, steps, plan, evidence, isRepeated);
+        }
         backlog.confirmed(intended.revision());
         report.applied(intended.revision(), context.lateSets().threaten(intended.revision()));
         onApplied.run();

@@ -17,7 +17,9 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
+import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.PriorValues;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -128,6 +130,7 @@ public final class Releases implements AutoCloseable {
             if (last != null) {
                 adapters.rows(AdapterRecord.prefix(target)).forEach(stored -> recordRemoval(stored, last));
                 PriorValues.remove(store, target);
+                DeviceMemory.remove(store, target);
                 unrecorded.remove(target);
             }
         }

@@ -3,12 +3,10 @@ package dev.trimtab.southbound.reconcile;
 import dev.trimtab.core.log.Skipped;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.reconcile.ChangePlanner.Plan;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,13 +41,23 @@ final class ResultRecorder {
     }
 
     /** The device waits for a confirmation. The result is isolated, so that the store keeps the revision before it. */
-    void provisional(TargetSnapshot sent) throws InterruptedException {
-        add(result(sent.transaction(), sent.revision(), TargetResult.Status.APPLIED, TimedCommit.SENT)
+    void provisional(TargetSnapshot sent, Evidence evidence) throws InterruptedException {
+        add(result(sent.transaction(), sent.revision(), evidence.status(), joined(evidence.remark(), TimedCommit.SENT))
                 .isolated());
     }
 
+    /** A device has confirmed its configuration once more. That replaces a refusal, and no remark on the transaction. */
+    void resent(TargetSnapshot sent, Evidence evidence) throws InterruptedException {
+        if (context.results()
+                .noted(sent.transaction(), context.id())
+                .filter(noted -> !noted.status().isConfirmation())
+                .isPresent()) {
+            applied(sent, List.of(), evidence);
+        }
+    }
+
     /** @param isRepeated whether the backend has confirmed this revision before */
-    void confirmed(TargetSnapshot intended, List<Backlog.Step> steps, Plan plan, boolean isRepeated)
+    void confirmed(TargetSnapshot intended, List<Backlog.Step> steps, Plan plan, Evidence evidence, boolean isRepeated)
             throws InterruptedException {
         List<Revision> carried = backlog.carriedBy(intended.revision());
         boolean awaitsSystems =
@@ -61,7 +69,16 @@ final class ResultRecorder {
                 deliveries.accepted(intended, steps, carried, adapterResults);
             }
         } else if (!plan.change().isEmpty() || !isRepeated) {
-            applied(intended, steps, plan.leftBehind());
+            for (Backlog.Step step : steps) {
+                if (step.revision().compareTo(intended.revision()) < 0 && carried.contains(step.revision())) {
+                    Evidence own = evidence.about(step.touched());
+                    if (!own.remark().isEmpty()) {
+                        add(result(step.transaction(), step.revision(), own.status(), own.remark())
+                                .isolated());
+                    }
+                }
+            }
+            applied(intended, steps, evidence);
             log.atInfo()
                     .addKeyValue("target", context.id())
                     .addKeyValue("transaction", intended.transaction())
@@ -70,18 +87,24 @@ final class ResultRecorder {
         }
     }
 
-    private void applied(TargetSnapshot sent, List<Backlog.Step> steps, List<Path> leftBehind)
-            throws InterruptedException {
-        String remark = leftBehind.isEmpty()
-                ? adapterResults.exceptions(sent, steps)
-                : "still on the device, which has or may have configuration of others in it: "
-                        + leftBehind.stream().map(Path::toString).collect(Collectors.joining(", "));
+    private void applied(TargetSnapshot sent, List<Backlog.Step> steps, Evidence all) throws InterruptedException {
         Revision revision = sent.revision();
+        Evidence own = steps.stream()
+                .filter(step ->
+                        step.revision().equals(revision) && !step.touched().isEmpty())
+                .findFirst()
+                .map(step -> all.about(step.touched()))
+                .orElse(all);
+        String remark = joined(own.remark(), adapterResults.exceptions(sent, steps));
         if (lacksTimer && context.marks().isUnconfirmed(context.id().target(), revision)) {
-            remark += (remark.isEmpty() ? "" : "; ") + UNTIMED;
+            remark = joined(remark, UNTIMED);
         }
-        add(result(sent.transaction(), revision, TargetResult.Status.APPLIED, remark)
+        add(result(sent.transaction(), revision, own.status(), remark)
                 .skipping(Skipped.before(revision, backlog.carriedBy(revision))));
+    }
+
+    private static String joined(String one, String other) {
+        return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
     }
 
     void refused(TargetSnapshot sent, List<Backlog.Step> steps, String reason) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.reconcile;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
@@ -12,6 +13,7 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.backend.RollbackTimer;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
@@ -84,9 +86,8 @@ final class TimedCommit {
         }
     }
 
-    /** A device gets no other isolated confirmation, and every release has stored this one so. */
     private static boolean isProvisional(TargetResult result) {
-        return result.status() == TargetResult.Status.APPLIED && result.isIsolated();
+        return result.status().isConfirmation() && result.isIsolated();
     }
 
     /**
@@ -104,7 +105,7 @@ final class TimedCommit {
                     List<Path> added = places.stream()
                             .filter(place -> Nodes.at(intended, place).isEmpty())
                             .toList();
-                    context.report().leftBehind(added, List.of());
+                    context.report().leftBehind(Maps.toMap(added, _ -> LeftBehind.SHARED), List.of());
                 }
                 context.held().rolledBack(sent.revision());
             }

@@ -6,18 +6,20 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.LeftBehind;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Publishes one backend's status, as a part of its {@link TargetState}. Thread-safe; updates are published in order. */
 public final class StateReport {
@@ -25,6 +27,7 @@ public final class StateReport {
     public static final String CANNOT_BE_READ = "the backend does not tell what it has: ";
 
     private static final int ERROR_MAX = 1024;
+    private static final int LISTED_MAX = 5;
     private static final int DIFFERENCES_MAX = 100;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -49,7 +52,7 @@ public final class StateReport {
     /** Whether a Set that got no answer may still overwrite something. */
     private boolean awaitsLateSet;
 
-    private final SequencedSet<Path> leftBehind = new LinkedHashSet<>();
+    private final SequencedMap<Path, LeftBehind> leftBehind = new LinkedHashMap<>();
 
     public StateReport(TargetState target, String backend, InstantSource clock) {
         this.target = target;
@@ -129,6 +132,17 @@ public final class StateReport {
         }
     }
 
+    /** The reason for doubt about some nodes. */
+    public static String notShown(List<Path> nodes) {
+        return "the device does not show, or not readably: " + listed(nodes);
+    }
+
+    /** The first few paths, for a message. */
+    public static String listed(List<Path> nodes) {
+        String first = nodes.stream().limit(LISTED_MAX).map(Path::toString).collect(Collectors.joining(", "));
+        return nodes.size() > LISTED_MAX ? first + " and " + (nodes.size() - LISTED_MAX) + " more" : first;
+    }
+
     /** For {@link #drift}; asked before a comparison begins. */
     public synchronized long doubts() {
         return doubts;
@@ -153,17 +167,17 @@ public final class StateReport {
     }
 
     /** The entries that were deleted here and are still on the backend, the oldest first. */
-    public synchronized List<Path> leftBehind() {
-        return List.copyOf(leftBehind);
+    public synchronized Map<Path, LeftBehind> leftBehind() {
+        return new LinkedHashMap<>(leftBehind);
     }
 
-    public synchronized void leftBehind(List<Path> more, List<Path> gone) {
-        boolean isChanged = leftBehind.removeAll(gone);
-        if (!leftBehind.addAll(more) && !isChanged) {
+    public synchronized void leftBehind(Map<Path, LeftBehind> more, List<Path> gone) {
+        if (!leftBehind.keySet().removeAll(gone) && more.isEmpty()) {
             return;
         }
+        leftBehind.putAll(more);
         while (leftBehind.size() > DIFFERENCES_MAX) {
-            leftBehind.removeFirst();
+            leftBehind.pollFirstEntry();
         }
         Path list = state.child("left-behind");
         put(
@@ -171,7 +185,9 @@ public final class StateReport {
                         ? new Edit.Delete(list, "[]")
                         : new Edit.Put(
                                 list,
-                                json(leftBehind.stream().map(Path::toString).toList()),
+                                json(leftBehind.keySet().stream()
+                                        .map(Path::toString)
+                                        .toList()),
                                 null));
     }
 
@@ -288,9 +304,10 @@ public final class StateReport {
     /**
      * The backend was compared with what it was given.
      *
+     * @param additions how many nodes others have added, where that is no drift
      * @param doubtsBefore what {@link #doubts} answered when the comparison began
      */
-    public synchronized void drift(int found, long doubtsBefore) {
+    public synchronized void drift(int found, int additions, long doubtsBefore) {
         differences = found;
         if (doubts == doubtsBefore && !unverified.isEmpty()) {
             unverified = "";
@@ -299,9 +316,11 @@ public final class StateReport {
             }
         }
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        put(
-                new Edit.Put(state.child("drift"), json(Map.of("checked", now.toString(), "differences", found)), null),
-                sync(sync));
+        Map<String, Object> drift = new TreeMap<>(Map.of("checked", now.toString(), "differences", found));
+        if (additions > 0) {
+            drift.put("additions", additions);
+        }
+        put(new Edit.Put(state.child("drift"), json(drift), null), sync(sync));
     }
 
     /** Whether the last comparison found differences. */

@@ -13,7 +13,12 @@ import java.util.List;
 public record DriftResource(BackendService backends, Changes changes) {
     public DriftDto get(Call<?> call) {
         return backends.drift(call.principal(), call.target())
-                .map(found -> new DriftDto(true, found.checked(), TransactionJson.edits(found.edits()), found.isCut()))
+                .map(found -> new DriftDto(
+                        true,
+                        found.checked(),
+                        TransactionJson.edits(found.edits()),
+                        found.isCut(),
+                        found.additions().isEmpty() ? null : TransactionJson.edits(found.additions())))
                 .orElseGet(() -> new DriftDto(false, List.of()));
     }
 

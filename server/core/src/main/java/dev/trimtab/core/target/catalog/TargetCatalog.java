@@ -1,5 +1,6 @@
 package dev.trimtab.core.target.catalog;
 
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -7,6 +8,7 @@ import dev.trimtab.core.target.ConnectionSettings.Drift;
 import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.core.target.NetconfProfile;
 import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
@@ -150,7 +152,10 @@ public final class TargetCatalog {
         Duration requestTimeout = seconds(leaves, "/request-timeout");
         var drift = new Drift(
                 Drift.Policy.valueOf(leaf(leaves, "/drift").toUpperCase(Locale.ROOT)),
-                seconds(leaves, "/drift-interval"));
+                seconds(leaves, "/drift-interval"),
+                !"false".equals(optional(leaves, "/read-back")),
+                patterns(leaves, "/strict-path"),
+                patterns(leaves, "/hashed-path"));
         boolean deletes = leaf(leaves, "/on-removal").equals("delete");
         if (adapter != null) {
             return ConnectionSettings.of(
@@ -184,6 +189,21 @@ public final class TargetCatalog {
                                 leaf(leaves, "/profile"),
                                 name -> Optional.ofNullable(optional(leaves, "/netconf/" + name)))
                         : null);
+    }
+
+    /** A text that is no path fails the transaction that writes it. */
+    private static List<RulePattern> patterns(Map<Path, List<String>> leaves, String list) {
+        return all(leaves, list).stream()
+                .map(text -> {
+                    try {
+                        return RulePattern.parse(text);
+                    } catch (IllegalArgumentException e) {
+                        throw new Failure.Malformed(
+                                        TARGETS, list.substring(1) + " '" + text + "' is no path: " + e.getMessage())
+                                .asException();
+                    }
+                })
+                .toList();
     }
 
     private static Map<String, String> options(Map<Path, List<String>> leaves) {

@@ -80,7 +80,8 @@ public record RocTransactions(History history, Backends backends) {
         Optional<TargetResult> refusal =
                 entry.results().stream().filter(TargetResult::wasRefused).findFirst();
         List<TargetId> answered = entry.results().stream()
-                .filter(result -> result.status() != TargetResult.Status.NOT_VERIFIED)
+                .filter(result -> result.status() != TargetResult.Status.NOT_VERIFIED
+                        && result.status() != TargetResult.Status.DIFFERS)
                 .map(TargetResult::target)
                 .toList();
         boolean isPending = entry.transaction().targets().keySet().stream()

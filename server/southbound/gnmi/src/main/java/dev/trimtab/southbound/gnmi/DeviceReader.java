@@ -15,7 +15,9 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Reads what a backend has at a path: with Get, or with a subscription where it has none. */
@@ -33,28 +35,59 @@ record DeviceReader(GnmiConnection connection, DeviceValues values, Duration tim
         }
     }
 
+    /**
+     * Reads the configuration at several paths with one Get. Empty unless the device answers each with a notification, as gNMI says: one
+     * path that does not exist fails the whole Get, and some devices take only one path.
+     */
+    Optional<List<Reading>> readTogether(List<Path> places)
+            throws BackendRefusedException, BackendUnavailableException {
+        if (values.paths().profile().getType() == GetType.SUBSCRIBE) {
+            return Optional.empty();
+        }
+        List<Notification> answer;
+        try {
+            answer = get(places, DataType.CONFIG);
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                throw GnmiBackend.translated(e);
+            }
+            return Optional.empty();
+        }
+        if (answer.size() != places.size()) {
+            return Optional.empty();
+        }
+        List<Reading> readings = new ArrayList<>();
+        for (int i = 0; i < places.size(); i++) {
+            readings.addAll(values.readings(List.of(answer.get(i)), places.get(i)));
+        }
+        return Optional.of(readings);
+    }
+
     private List<Notification> ask(Path at, DataType type) {
-        DevicePaths paths = values.paths();
-        GetType how = paths.profile().getType();
-        if (how == GetType.SUBSCRIBE) {
+        if (values.paths().profile().getType() == GetType.SUBSCRIBE) {
             return subscribe(at);
         }
-        var request = GetRequest.newBuilder()
-                .addPath(paths.encode(at))
-                .setType(how == GetType.ALL ? DataType.ALL : type)
-                .setEncoding(paths.encoding());
-        paths.prefix().ifPresent(request::setPrefix);
         try {
-            return gNMIGrpc.newBlockingStub(connection.channel())
-                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .get(request.build())
-                    .getNotificationList();
+            return get(List.of(at), type);
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
             }
             return subscribe(at);
         }
+    }
+
+    private List<Notification> get(List<Path> places, DataType type) {
+        DevicePaths paths = values.paths();
+        var request = GetRequest.newBuilder()
+                .setType(paths.profile().getType() == GetType.ALL ? DataType.ALL : type)
+                .setEncoding(paths.encoding());
+        places.forEach(place -> request.addPath(paths.encode(place)));
+        paths.prefix().ifPresent(request::setPrefix);
+        return gNMIGrpc.newBlockingStub(connection.channel())
+                .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .get(request.build())
+                .getNotificationList();
     }
 
     /** Some devices find nothing where the origin is left out, though that means the same. */

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.gnmi;
 
 import com.google.protobuf.Timestamp;
+import dev.trimtab.api.feature.Features;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -11,6 +12,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
+import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
@@ -27,6 +29,7 @@ import dev.trimtab.proto.v1.Reminder;
 import dev.trimtab.proto.v1.Transaction;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.Backend.SystemEffect;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -220,6 +223,13 @@ final class GnmiBackend implements Backend {
     @Override
     public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
         return read(at, GetRequest.DataType.CONFIG);
+    }
+
+    @Override
+    public List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
+        Optional<List<Reading>> together =
+                places.size() > 1 && !places.contains(Path.ROOT) ? reader.readTogether(places) : Optional.empty();
+        return together.isPresent() ? together.get() : Backend.super.read(places);
     }
 
     @Override

@@ -1,0 +1,18 @@
+package dev.trimtab.southbound.backend;
+
+/** Why a node that was deleted here is, or may be, still on a device. */
+public enum LeftBehind {
+    SHARED("still on the device, which has or may have configuration of others in it"),
+    NOT_SHOWN("may still be on the device, which does not show it"),
+    KEPT("still on the device, although it confirmed the delete");
+
+    private final String words;
+
+    LeftBehind(String words) {
+        this.words = words;
+    }
+
+    public String words() {
+        return words;
+    }
+}

@@ -1,0 +1,236 @@
+package dev.trimtab.southbound.reconcile;
+
+import dev.trimtab.claims.Claims;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.Additions;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Comparison;
+import dev.trimtab.southbound.diff.DeviceMemory;
+import dev.trimtab.southbound.diff.DeviceMemory.Fact;
+import dev.trimtab.southbound.diff.DeviceMemory.Kind;
+import dev.trimtab.southbound.diff.DeviceReads;
+import dev.trimtab.southbound.diff.HashedLeaves;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.PresentTree;
+import dev.trimtab.southbound.diff.SharedLeafLists;
+import dev.trimtab.southbound.diff.StaleNodes;
+import dev.trimtab.southbound.reconcile.ChangePlanner.Plan;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the places of a change from a device that has confirmed it, and notes in the {@link DeviceMemory} what the device made of them. A
+ * read that fails never fails the change. Not thread-safe. Source: ADR 115.
+ */
+final class ReadBack {
+    private static final Logger log = LoggerFactory.getLogger(ReadBack.class);
+
+    private final BackendContext context;
+    private final Backend backend;
+    private final DeviceMemory memory;
+
+    /** After a read without an answer, changes do not wait for another one until this time, or until a new session. */
+    private Instant pausedUntil = Instant.MIN;
+
+    private long pausedSession;
+
+    /**
+     * What a device had before a change.
+     *
+     * @param places at which the change may create entries
+     */
+    record Before(List<Path> places, Optional<PresentTree> present) {}
+
+    @FunctionalInterface
+    private interface Read {
+        PresentTree get() throws BackendRefusedException, BackendUnavailableException;
+    }
+
+    ReadBack(BackendContext context, Backend backend) {
+        this.context = context;
+        this.backend = backend;
+        this.memory = context.memory();
+    }
+
+    /** Reads only if the change may create an entry. Only in one that was not there is everything else the device's own. */
+    Before before(TargetSnapshot intended, Plan plan) {
+        List<Path> places = plan.from().isEmpty()
+                        || (plan.isWhole() && !memory.within(Path.ROOT).isEmpty())
+                ? plan.places()
+                : plan.places().stream()
+                        .flatMap(place -> StaleNodes.of(intended, plan.from().getFirst(), place).stream())
+                        .filter(node -> hasEntity(intended, node))
+                        .map(node -> node.instance().path())
+                        .toList();
+        return new Before(
+                places, places.isEmpty() ? Optional.empty() : read(() -> tree(plan.reads(), places, intended, plan)));
+    }
+
+    private static boolean hasEntity(TargetSnapshot intended, Match node) {
+        Instance at = node.instance();
+        return Nodes.isEntity(at)
+                || (!Nodes.isValue(at.schema())
+                        && Nodes.below(intended, at).stream().anyMatch(child -> hasEntity(intended, child)));
+    }
+
+    Evidence after(TargetSnapshot intended, Plan plan, Before before) throws BackendUnavailableException {
+        Map<Path, LeftBehind> leftBehind = new LinkedHashMap<>(plan.leftBehind());
+        if (!backend.habits().removesUnseen()) {
+            plan.removed().stream()
+                    .filter(path -> leftBehind.keySet().stream().noneMatch(entry -> entry.contains(path)))
+                    .filter(path -> memory.hides(path) || memory.knows(Kind.HASHED, path, null))
+                    .toList()
+                    .forEach(path -> leftBehind.put(path, LeftBehind.NOT_SHOWN));
+        }
+        PresentTree present = read(() -> tree(new DeviceReads(backend), plan.places(), intended, plan))
+                .orElse(null);
+        List<Fact> outdated = plan.places().stream()
+                .flatMap(place -> memory.within(place).stream())
+                .filter(fact -> fact.kind() == Kind.ADDED
+                        ? !isInOurEntry(intended, fact.path())
+                        : present != null
+                                || !plan.isWhole()
+                                || Nodes.at(intended, fact.path()).isEmpty())
+                .toList();
+        if (present == null) {
+            memory.replace(outdated, List.of());
+            return new Evidence(List.of(), List.of(), leftBehind);
+        }
+        Claims claims = context.claimsOn(intended);
+        var comparison = new Comparison(intended, present, list -> SharedLeafLists.isShared(list, claims));
+        plan.places().forEach(comparison::add);
+        kept(plan, present, comparison).forEach(path -> leftBehind.put(path, LeftBehind.KEPT));
+        List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
+        List<Path> differing = new ArrayList<>();
+        List<Path> unknown = new ArrayList<>();
+        for (Edit.Put edit : comparison.differences()) {
+            Path path = edit.path();
+            if (present.isUnreadable(path)) {
+                unknown.add(path);
+            } else if (isHash(intended, plan, edit)) {
+                facts.add(Fact.of(Kind.HASHED, path, edit.before()));
+            } else if (edit.before() == null && !present.isUnfit(path)) {
+                facts.add(Fact.of(Kind.HIDDEN, path, null));
+                unknown.add(path);
+            } else if (!context.isEnvironment(edit)) {
+                differing.add(path);
+            }
+        }
+        memory.replace(outdated, facts);
+        return new Evidence(differing, unknown, leftBehind);
+    }
+
+    /** A device that still shows our earlier value has not hashed the new one. */
+    private boolean isHash(TargetSnapshot intended, Plan plan, Edit.Put edit) {
+        return new HashedLeaves(backend.habits(), context.connection().drift())
+                        .contains(PathResolver.logged(intended.model(), edit.path()))
+                && plan.from().stream()
+                        .flatMap(one -> Nodes.at(one, edit.path()).stream())
+                        .noneMatch(old -> JsonWriter.text(old.instance().schema(), old.node())
+                                .equals(edit.before()));
+    }
+
+    /** The deleted entries that the device still has, and the deleted leaves that still have our value. */
+    private Stream<Path> kept(Plan plan, PresentTree present, Comparison comparison) {
+        return plan.removed().stream()
+                .filter(path -> plan.from().stream()
+                        .anyMatch(old -> Nodes.at(old, path).stream()
+                                .anyMatch(node -> Nodes.isEntity(node.instance())
+                                        ? present.configures(node.instance(), backend.readsExactly())
+                                        : comparison
+                                                .leftovers(old, node)
+                                                .findAny()
+                                                .isPresent())));
+    }
+
+    /** What the device shows in the entries that it did not have before, also nodes that the model does not know. */
+    private List<Fact> added(TargetSnapshot intended, Plan plan, Before before, PresentTree present) {
+        PresentTree earlier = before.present().orElse(null);
+        if (earlier == null) {
+            return List.of();
+        }
+        var additions = new Additions(intended.model(), ours(intended, plan), present, backend.readsExactly());
+        Set<Path> places = Set.copyOf(before.places());
+        return Stream.concat(
+                        before.places().stream()
+                                .flatMap(place -> additions.at(place).stream())
+                                .filter(edit -> Nodes.at(intended, edit.path()).isEmpty())
+                                .map(edit -> Fact.of(Kind.ADDED, edit.path(), edit.before())),
+                        present.foreign().stream()
+                                .filter(node -> ChangedPaths.isWithin(node.path(), places))
+                                .map(node -> Fact.of(Kind.ADDED, node.path(), node.value())))
+                .filter(fact -> entryAround(intended.model(), fact.path())
+                        .filter(entry -> intended.read(entry.id()).isPresent()
+                                && !earlier.configures(entry, backend.readsExactly())
+                                && !earlier.isUnreadable(entry.path()))
+                        .isPresent())
+                .toList();
+    }
+
+    private static boolean isInOurEntry(TargetSnapshot intended, Path node) {
+        return entryAround(intended.model(), node)
+                .flatMap(entry -> intended.read(entry.id()))
+                .isPresent();
+    }
+
+    /** The nearest list entry or container with presence above a node. */
+    private static Optional<Instance> entryAround(LoadedModel model, Path node) {
+        return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
+                .skip(1)
+                .filter(path -> !path.hasWildcard() && Nodes.isKnown(model, path))
+                .map(path -> PathResolver.logged(model, path))
+                .filter(Nodes::isEntity)
+                .findFirst();
+    }
+
+    private static List<TargetSnapshot> ours(TargetSnapshot intended, Plan plan) {
+        return Stream.concat(plan.from().stream(), Stream.of(intended)).toList();
+    }
+
+    private static PresentTree tree(DeviceReads reads, List<Path> places, TargetSnapshot intended, Plan plan)
+            throws BackendRefusedException, BackendUnavailableException {
+        return plan.isWhole() ? reads.all(ours(intended, plan), intended) : reads.at(places, intended);
+    }
+
+    private Optional<PresentTree> read(Read read) {
+        ConnectionSettings.Drift settings = context.connection().drift();
+        if (!settings.readsBack()
+                || (backend.session() == pausedSession
+                        && context.clock().instant().isBefore(pausedUntil))) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(read.get()).filter(PresentTree::isUnderstood);
+        } catch (BackendRefusedException e) {
+            log.atDebug().addKeyValue("target", context.id()).setCause(e).log("the device cannot be read back");
+        } catch (BackendUnavailableException | RuntimeException e) {
+            pausedSession = backend.session();
+            pausedUntil = context.clock().instant().plus(settings.interval());
+            log.atWarn()
+                    .addKeyValue("target", context.id())
+                    .addKeyValue("reason", e.getMessage())
+                    .log("reading back failed; it pauses for one drift interval");
+        }
+        return Optional.empty();
+    }
+}
