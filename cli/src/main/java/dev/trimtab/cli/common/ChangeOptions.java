@@ -21,7 +21,8 @@ public final class ChangeOptions {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description = "waits up to so long until the target's backend has applied the change")
+            description =
+                    "waits up to so long until the target's backend has applied the change; exits with 4 if a device has it otherwise")
     private int waitSeconds;
 
     @Option(

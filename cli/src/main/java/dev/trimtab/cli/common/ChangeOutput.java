@@ -102,6 +102,10 @@ public final class ChangeOutput {
             }
             return ExitCode.NO_VERDICT;
         }
-        return ExitCode.OK;
+        boolean differs = answer.body()
+                .path("targets")
+                .valueStream()
+                .anyMatch(target -> target.path("status").asText().equals("differs"));
+        return differs ? ExitCode.DIFFERENT : ExitCode.OK;
     }
 }

@@ -12,7 +12,7 @@ public final class ExitCode {
     /** Nobody answers, the server could not decide, or what became of a change is not known. */
     public static final int NO_VERDICT = 3;
 
-    /** Of {@code plan --exit-code} with changes, and of {@code status} with alarms. */
+    /** Of {@code plan --exit-code} with changes, of {@code status} with alarms, and of a change that a device has otherwise. */
     public static final int DIFFERENT = 4;
 
     public static final Map<String, String> MEANINGS = meanings();

@@ -3,6 +3,8 @@ package dev.trimtab.southbound;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Sets;
+import dev.trimtab.api.feature.Features;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.json.Decoded;
@@ -20,6 +22,7 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.Backend.SystemEffect;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -32,12 +35,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
@@ -68,6 +74,19 @@ final class FakeBackend implements Backend {
 
     volatile Features features = Features.NONE;
 
+    /** Runs after each change, as what a device does by itself. */
+    volatile Consumer<FakeBackend> habit = _ -> {};
+
+    /** What reads leave out. */
+    final Set<String> hidden = ConcurrentHashMap.newKeySet();
+
+    /** What reads leave out and name. */
+    final Set<String> unreadable = ConcurrentHashMap.newKeySet();
+
+    final AtomicInteger exchanges = new AtomicInteger();
+    volatile Habits habits = Habits.STANDARD;
+    volatile boolean readsTimeOut;
+
     private volatile boolean concealed;
     private volatile boolean denies;
     private volatile boolean starting;
@@ -90,7 +109,10 @@ final class FakeBackend implements Backend {
 
     /** Another connection to the same backend. */
     FakeBackend again(ConnectionSettings other, Runnable listener) {
-        return new FakeBackend(model, tree, other, listener);
+        var next = new FakeBackend(model, tree, other, listener);
+        next.habit = habit;
+        next.hidden.addAll(hidden);
+        return next;
     }
 
     ConnectionSettings settings() {
@@ -209,7 +231,8 @@ final class FakeBackend implements Backend {
     }
 
     /** Who follows what it reports at {@code path}; null while nobody does. */
-    @Nullable ReportListener follower(String path) {
+    @Nullable
+    ReportListener follower(String path) {
         return followers.get(Path.parse(path));
     }
 
@@ -289,6 +312,7 @@ final class FakeBackend implements Backend {
             });
             own.forEach((path, json) -> merge(m, Path.parse(path), json.getBytes(StandardCharsets.UTF_8)));
         });
+        habit.accept(this);
     }
 
     /** Devices that are built on ygot append the entries of an ordered list inside an update, and refuse those that they have. */
@@ -330,9 +354,33 @@ final class FakeBackend implements Backend {
         }
     }
 
+    /** The JSON of a node; empty if it is not there. */
+    String at(String path) {
+        Instance node = PathResolver.resolve(model, Path.parse(path));
+        return tree.takeSnapshot()
+                .readNode(node.id())
+                .map(found -> JsonWriter.text(node.schema(), found))
+                .orElse("");
+    }
+
+    @Override
+    public Habits habits() {
+        return habits;
+    }
+
+    @Override
+    public List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
+        exchanges.addAndGet(1 - places.size());
+        return Backend.super.read(places);
+    }
+
     @Override
     public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
+        exchanges.incrementAndGet();
         checkCredentials();
+        if (readsTimeOut) {
+            throw new BackendUnavailableException("no answer", true);
+        }
         if (overflows) {
             throw new StackOverflowError();
         }
@@ -340,10 +388,13 @@ final class FakeBackend implements Backend {
             throw new BackendRefusedException("it has no Get");
         }
         Instance node = PathResolver.resolve(model, at);
-        Stream<Reading> present = tree.takeSnapshot().readNode(node.id()).filter(_ -> !denies).stream()
+        var shown = new TreeDraft(tree.takeSnapshot().newModification());
+        Sets.union(hidden, unreadable).forEach(path -> TreeEdits.delete(shown, model, Path.parse(path)));
+        Stream<Reading> present = TreeEdits.after(shown.finish()).readNode(node.id()).filter(_ -> !denies).stream()
                 .map(found -> new Reading(
                         node.path(),
-                        new Value.Json(JsonWriter.text(node.schema(), found).getBytes(StandardCharsets.UTF_8), true)));
+                        new Value.Json(JsonWriter.text(node.schema(), found).getBytes(StandardCharsets.UTF_8), true),
+                        unreadable.stream().collect(Collectors.toMap(Path::parse, _ -> "it has a control character"))));
         List<Reading> readings = Stream.concat(present, ofVendor.stream()).toList();
         duringNextRead.getAndSet(() -> {}).run();
         return readings;

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class DeviceMemory {
     private static final Logger log = LoggerFactory.getLogger(DeviceMemory.class);
 
-    private static final String PREFIX = "devices/";
+    static final String PREFIX = "devices/";
     private static final int CHANGES_AT_ONCE = 1000;
     private static final Codec<Fact> CODEC =
             Codec.text(fact -> fact.kind() + " " + fact.digest() + " " + fact.path(), text -> {

@@ -10,6 +10,8 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.gnmi.Notification;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
@@ -39,6 +41,8 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A device as some are: it has no Get, does not list what a Set did, leaves subscriptions open, and wants an origin. */
 class GnmiBackendTest {
@@ -49,6 +53,11 @@ class GnmiBackendTest {
     private final List<SetRequest> sets = new CopyOnWriteArrayList<>();
     private volatile boolean subscribes = true;
     private volatile Function<SetRequest, Status> judge = _ -> Status.OK;
+    private final List<GetRequest> gets = new CopyOnWriteArrayList<>();
+
+    /** How many paths of a Get it answers; 0 if it has no Get. It lacks those that name eth9. */
+    private volatile int answeredPaths;
+
     private Server device;
     private Backend backend;
 
@@ -62,6 +71,24 @@ class GnmiBackendTest {
                 return;
             }
             answer.onNext(SetResponse.getDefaultInstance());
+            answer.onCompleted();
+        }
+
+        @Override
+        public void get(GetRequest request, StreamObserver<GetResponse> answer) {
+            gets.add(request);
+            if (answeredPaths == 0 || request.toString().contains("eth9")) {
+                answer.onError((answeredPaths == 0 ? Status.UNIMPLEMENTED : Status.NOT_FOUND).asRuntimeException());
+                return;
+            }
+            var response = GetResponse.newBuilder();
+            request.getPathList().stream()
+                    .limit(answeredPaths)
+                    .forEach(path -> response.addNotificationBuilder()
+                            .addUpdateBuilder()
+                            .setPath(path)
+                            .setVal(TypedValue.newBuilder().setUintVal(9000)));
+            answer.onNext(response.build());
             answer.onCompleted();
         }
 
@@ -191,6 +218,19 @@ class GnmiBackendTest {
 
         assertThat(backend.arbitrates()).isFalse();
         assertThat(sets).singleElement().matches(set -> set.getExtensionCount() == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2,eth1,2,1", "1,eth1,2,3", "2,eth9,1,3"})
+    void severalPlacesTakeOneGetUnlessTheDeviceLeavesOneOut(int answered, String other, int found, int requests)
+            throws Exception {
+        answeredPaths = answered;
+
+        List<Reading> readings =
+                backend.read(List.of(MTU.path(), Path.parse("/interfaces/interface[name=" + other + "]/config/mtu")));
+
+        assertThat(readings).hasSize(found).contains(MTU);
+        assertThat(gets).hasSize(requests);
     }
 
     @Test
