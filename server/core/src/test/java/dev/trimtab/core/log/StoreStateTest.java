@@ -54,6 +54,19 @@ class StoreStateTest {
     }
 
     @Test
+    void resultThatDiffersIsStoredAsAConfirmationThatEveryReleaseReads() throws IOException {
+        StoreState differs = filled();
+        StoreState applied = filled();
+        String reason = TargetResult.NOT_AS_SENT + "the order";
+        differs.record(new TargetResult(LEAF_1, 3, new Revision(2), TargetResult.Status.DIFFERS, NOON, reason));
+        applied.record(new TargetResult(LEAF_1, 3, new Revision(2), TargetResult.Status.APPLIED, NOON, reason));
+
+        assertThat(bytes(differs)).isEqualTo(bytes(applied));
+        assertThat(read(bytes(differs)).applied(BackendId.of(LEAF_1)).map(TargetResult::status))
+                .contains(TargetResult.Status.DIFFERS);
+    }
+
+    @Test
     void equalStatesGiveEqualBytes() throws IOException {
         var again = read(bytes(filled()));
 
