@@ -87,7 +87,7 @@ paths:
                 address: {type: string, maxLength: 253}
                 port: {type: integer, minimum: 1, maximum: 65535, default: 830}
                 credentials: {type: string, maxLength: 63}
-                profile: {type: string, enum: [standard, netconf-1.0, netconf-minimal]}
+                profile: {type: string, enum: [standard, netconf-1.0, netconf-minimal, netconf-sha1, netconf-generic, junos, ios-xe, ios-xr, sr-os, huawei, netopeer2, netconfd]}
                 implement: {type: array, items: {type: string}, description: 'Only these modules, with their imports and deviations. * stands for any characters.'}
       responses:
         <<: *tried-out-responses

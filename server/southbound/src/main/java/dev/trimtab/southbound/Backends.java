@@ -3,6 +3,7 @@ package dev.trimtab.southbound;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.action.ActionHandler;
+import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -93,8 +94,8 @@ public interface Backends {
      */
     record Standing(String backend, Optional<TargetResult.Status> status, boolean isConnected) {}
 
-    /** Asks the backends that do not report by themselves for their state; false if there are none. */
-    default boolean refresh(TargetId target, List<Path> paths) {
-        return false;
+    /** Asks the backends that do not report by themselves for their state. */
+    default FetchedState refresh(TargetId target, List<Path> paths) {
+        return FetchedState.NONE;
     }
 }

@@ -10,6 +10,7 @@ import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.action.ActionHandler;
+import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -270,13 +271,11 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public boolean refresh(TargetId target, List<Path> paths) {
-        boolean isAsked = false;
-        for (BackendController controller : controllers.peek(target)) {
-            isAsked |=
-                    controller.backend().map(backend -> backend.refresh(paths)).orElse(false);
-        }
-        return isAsked;
+    public FetchedState refresh(TargetId target, List<Path> paths) {
+        return controllers.peek(target).stream()
+                .flatMap(controller -> controller.backend().stream())
+                .map(backend -> backend.refresh(paths))
+                .reduce(FetchedState.NONE, FetchedState::and);
     }
 
     @Override

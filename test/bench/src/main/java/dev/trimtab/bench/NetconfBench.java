@@ -6,7 +6,7 @@ import dev.trimtab.connections.Credentials;
 import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.DeviceProfile;
-import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.fixtures.netconf.Ncclient;
 import dev.trimtab.fixtures.netconf.Netconfd;
@@ -120,7 +120,7 @@ record NetconfBench(Path folder) {
                         false,
                         null,
                         DeviceProfile.STANDARD,
-                        NetconfProfile.of("standard", _ -> Optional.empty())),
+                        NetconfSettings.of("standard", _ -> Optional.empty())),
                 news::countDown);
         news.await();
         return backend;

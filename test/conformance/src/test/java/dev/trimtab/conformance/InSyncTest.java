@@ -174,7 +174,7 @@ class InSyncTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "STANDARD")
+    @EnumSource(Vendor.class)
     void simulated(Vendor vendor) throws Exception {
         String name = "simulated-" + vendor.name().toLowerCase(Locale.ROOT).replace('_', '-');
         var configuration = new RandomConfiguration(random, name);

@@ -2,6 +2,7 @@ package dev.trimtab.api.gnmi;
 
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
@@ -58,13 +59,21 @@ final class GetCall {
         Map<String, Reading> readings = new LinkedHashMap<>();
         named.forEach((name, one) -> {
             VisibleTarget target = one.explain(() -> reads.read(principal, Action.READ, one.id()));
-            if (reads.refresh(target, absolute, options.content())) {
+            FetchedState fetched = reads.refresh(target, absolute, options.content());
+            WarningTrailers.add(fetched.warnings());
+            if (fetched.isAsked()) {
                 target = reads.read(principal, Action.READ, one.id());
             }
             readings.put(
                     name,
                     new Reading(
-                            target, paths.answer(name), request.getPrefix(), encoding, options, time(target, options)));
+                            target,
+                            fetched,
+                            paths.answer(name),
+                            request.getPrefix(),
+                            encoding,
+                            options,
+                            time(target, options)));
         });
         GetResponse.Builder answer =
                 answer(path -> Objects.requireNonNull(readings.get(paths.target(path))), asked, absolute);

@@ -74,6 +74,7 @@ public final class GnmiServer implements AutoCloseable {
                         memory,
                         new CallMemory(services.memory()),
                         new RevisionMetadata(),
+                        new WarningTrailers(),
                         new AuthInterceptor(authenticator),
                         new CallObserver(services.instruments())))
                 .toList();

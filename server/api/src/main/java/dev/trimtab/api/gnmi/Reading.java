@@ -2,8 +2,8 @@ package dev.trimtab.api.gnmi;
 
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.codec.GnmiValues;
+import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -26,7 +26,13 @@ import java.util.List;
  * @param time nanoseconds since the epoch
  */
 record Reading(
-        VisibleTarget target, Path prefix, Path asked, ValueEncoding encoding, JsonWriter.Options options, long time) {
+        VisibleTarget target,
+        FetchedState fetched,
+        Path prefix,
+        Path asked,
+        ValueEncoding encoding,
+        JsonWriter.Options options,
+        long time) {
 
     /**
      * What one path of the request names. A path to one node comes back as it was sent, below the prefix as it was sent; of a pattern
@@ -37,7 +43,7 @@ record Reading(
     Notification notification(Path path, dev.trimtab.model.Path absolute, AnswerMemory memory) {
         List<Match> matches = target.find(absolute, options.content(), true);
         if (matches.isEmpty()) {
-            throw new Failure.NotFound(absolute + " does not exist").asException();
+            throw fetched.nothingAt(target, absolute);
         }
         Match first = matches.getFirst();
         boolean oneValue = encoding != ValueEncoding.PROTO || isLeaf(first);

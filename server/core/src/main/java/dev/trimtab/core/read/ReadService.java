@@ -22,7 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** Gives principals their views of targets. Thread-safe; only {@link #refresh} blocks. */
@@ -41,12 +41,12 @@ public final class ReadService {
      * State that is updated when somebody reads it.
      *
      * @param derive updates the state that follows from a target's configuration, so that a writer reads its own change
-     * @param fetch asks a target's backends for the state at some paths; returns whether there is any new
+     * @param fetch asks a target's backends for the state at some paths
      */
-    public record OnDemandState(Consumer<TargetId> derive, BiPredicate<TargetId, List<Path>> fetch) {}
+    public record OnDemandState(Consumer<TargetId> derive, BiFunction<TargetId, List<Path>, FetchedState> fetch) {}
 
     public ReadService(Targets targets, Authorizer authorizer) {
-        this(targets, authorizer, Audit.NONE, new OnDemandState(_ -> {}, (_, _) -> false));
+        this(targets, authorizer, Audit.NONE, new OnDemandState(_ -> {}, (_, _) -> FetchedState.NONE));
     }
 
     /** @param audit is told who asked for a target of which they may see nothing */
@@ -73,14 +73,11 @@ public final class ReadService {
         });
     }
 
-    /**
-     * Brings state up to date that backends give only on request, for somebody who may read the target.
-     *
-     * @return whether the target has to be read again
-     */
-    public boolean refresh(VisibleTarget visible, List<Path> paths, Content content) {
-        return content != Content.CONFIG
-                && state.fetch().test(visible.view().snapshot().target(), paths);
+    /** Brings state up to date that backends give only on request. If any was asked, the target has to be read again. */
+    public FetchedState refresh(VisibleTarget visible, List<Path> paths, Content content) {
+        return content == Content.CONFIG
+                ? FetchedState.NONE
+                : state.fetch().apply(visible.view().snapshot().target(), paths).seenBy(visible);
     }
 
     /** The targets of which {@code principal} may see anything, in the order of their names. */

@@ -30,7 +30,7 @@ public record ConnectionSettings(
         boolean deletesOnRemoval,
         @Nullable Embedded adapter,
         DeviceProfile profile,
-        @Nullable NetconfProfile netconf) {
+        @Nullable NetconfSettings netconf) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
     }

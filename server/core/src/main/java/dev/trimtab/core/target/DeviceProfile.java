@@ -55,7 +55,6 @@ public record DeviceProfile(
     /** The profile with a name of the system model's leaf {@code profile}. */
     public static DeviceProfile named(String name) {
         return switch (name) {
-            case "standard", "netconf-1.0", "netconf-minimal" -> STANDARD;
             case "ios-xe" ->
                 new DeviceProfile(
                         "rfc7951", ModuleNames.RFC7951, Encoding.JSON_IETF, "", GetType.CONFIG, false, ANY_SIZE);
@@ -66,7 +65,7 @@ public record DeviceProfile(
                         "openconfig", ModuleNames.NONE, Encoding.JSON_IETF, "", GetType.CONFIG, false, ANY_SIZE);
             case "sonic" ->
                 new DeviceProfile("", ModuleNames.RFC7951, Encoding.JSON_IETF, "OC-YANG", GetType.ALL, true, 4 << 20);
-            default -> throw new IllegalArgumentException("the system model has no profile " + name);
+            default -> STANDARD; // the others are for NETCONF
         };
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.backend;
 
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.port.action.ActionCall;
+import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
@@ -41,6 +42,11 @@ public interface Backend extends AutoCloseable {
     /** Whether the protocol has confirmed commits that end with their session. A device may still lack a {@link #rollbackTimer}. */
     default boolean hasSessionRollback() {
         return false;
+    }
+
+    /** Why there is no {@link #rollbackTimer} in this session, although the protocol has one. Does not block. */
+    default Optional<String> whyNoRollbackTimer() {
+        return Optional.empty();
     }
 
     /** Present if the backend can undo a change by itself in this session. */
@@ -241,11 +247,9 @@ public interface Backend extends AutoCloseable {
     /**
      * Asks a backend that does not report by itself for its state at some paths. May be called from any thread, and waits for a few seconds
      * at most.
-     *
-     * @return whether the follower may have got an update
      */
-    default boolean refresh(List<Path> paths) {
-        return false;
+    default FetchedState refresh(List<Path> paths) {
+        return FetchedState.NONE;
     }
 
     @Override

@@ -14,6 +14,11 @@ import java.util.stream.IntStream;
 public record Remark(Path path, String status, String reason, String enforced) {
     /** Whether it is about {@code node}, about something above it, or about something below it. */
     public boolean concerns(Path node) {
+        return overlap(path, node);
+    }
+
+    /** Whether one of two paths is at or below the other, whatever their modules. */
+    public static boolean overlap(Path path, Path node) {
         int depth = Math.min(path.elements().size(), node.elements().size());
         return IntStream.range(0, depth)
                 .allMatch(i -> match(path.elements().get(i), node.elements().get(i)));

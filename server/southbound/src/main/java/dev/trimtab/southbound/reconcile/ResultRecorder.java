@@ -20,7 +20,7 @@ final class ResultRecorder {
     private final Backlog backlog;
     private final AdapterResults adapterResults;
     private final Deliveries deliveries;
-    private boolean lacksTimer;
+    private String whyUntimed = "";
 
     ResultRecorder(
             BackendContext context,
@@ -37,7 +37,7 @@ final class ResultRecorder {
 
     /** Sets whether the backend has a rollback timer for the next change. */
     void hasTimer(boolean hasTimer) {
-        lacksTimer = !hasTimer && backend.hasSessionRollback();
+        whyUntimed = hasTimer ? "" : backend.whyNoRollbackTimer().orElse("");
     }
 
     /** The device waits for a confirmation. The result is isolated, so that the store keeps the revision before it. */
@@ -96,8 +96,8 @@ final class ResultRecorder {
                 .map(step -> all.about(step.touched()))
                 .orElse(all);
         String remark = joined(own.remark(), adapterResults.exceptions(sent, steps));
-        if (lacksTimer && context.marks().isUnconfirmed(context.id().target(), revision)) {
-            remark = joined(remark, UNTIMED);
+        if (!whyUntimed.isEmpty() && context.marks().isUnconfirmed(context.id().target(), revision)) {
+            remark = joined(remark, UNTIMED + " (" + whyUntimed + ")");
         }
         add(result(sent.transaction(), revision, own.status(), remark)
                 .skipping(Skipped.before(revision, backlog.carriedBy(revision))));

@@ -15,6 +15,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
@@ -22,10 +23,14 @@ import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.ReportListener;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTree;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
@@ -96,7 +101,13 @@ final class Reported implements ReportListener {
 
     private static int count(Match match) {
         int[] count = {0};
-        Leaves.walk(match.instance(), match.node(), STATE, Visibility.ALL, Existence.STORED, (_, _, _) -> count[0]++);
+        Leaves.walk(
+                match.instance(),
+                match.node(),
+                STATE,
+                Visibility.ALL,
+                Existence.STORED,
+                (_, schema, _) -> count[0] += schema.config() ? 0 : 1);
         return count[0];
     }
 
@@ -105,11 +116,22 @@ final class Reported implements ReportListener {
             Decoded decoded = FittingReader.read(model, reading.path(), reading.value());
             if (decoded.node() != null) {
                 Instance at = PathResolver.resolve(model, reading.path());
+                Set<Path> keyless = new LinkedHashSet<>();
                 Leaves.walk(at, decoded.node(), STATE, Visibility.ALL, Existence.STORED, (path, schema, value) -> {
-                    if (!schema.config()) {
+                    Path list = keylessAbove(path, schema);
+                    if (list != null) {
+                        keyless.add(list);
+                    } else if (!schema.config()) {
                         putLeaf(now, CanonicalPaths.of(model, path, null), value);
                     }
                 });
+                for (Path list : keyless) {
+                    PathResolver.resolve(model, list)
+                            .id()
+                            .relativeTo(at.id())
+                            .flatMap(below -> NormalizedNodes.findNode(decoded.node(), below))
+                            .ifPresent(node -> putKeyless(now, CanonicalPaths.of(model, list, null), node));
+                }
             }
         } catch (FailureException e) {
             log.atDebug()
@@ -119,25 +141,50 @@ final class Reported implements ReportListener {
         }
     }
 
+    /** The topmost list without keys that a leaf is in. No path leads to its entries, so it is one value. */
+    private static @Nullable Path keylessAbove(Path path, SchemaNode leaf) {
+        Path topmost = null;
+        Path above = path;
+        for (SchemaNode node = leaf; node != null && !above.isRoot(); node = node.parent()) {
+            topmost = node.kind() == SchemaNode.Kind.LIST && node.keys().isEmpty() ? above : topmost;
+            above = above.parent();
+        }
+        return topmost;
+    }
+
+    private void putKeyless(TreeDraft now, Path path, NormalizedNode node) {
+        Instance list = PathResolver.resolve(model, path);
+        int before = now.read(list.id()).map(old -> count(new Match(list, old))).orElse(0);
+        if (makeRoom(count(new Match(list, node)) - before)) {
+            TreeEdits.put(now, model, list, node);
+        }
+    }
+
     private void putLeaf(TreeDraft now, Path path, Value value) {
         Instance leaf = PathResolver.resolve(model, path);
-        if (now.read(leaf.id()).isEmpty()) {
-            if (leaves == leavesMax) {
-                if (!wasFull) {
-                    log.atWarn()
-                            .addKeyValue("target", backend)
-                            .addKeyValue("leaves", leaves)
-                            .log("reported state is incomplete; raise the setting reported-leaves-max");
-                }
-                wasFull = true;
-                return;
-            }
-            leaves++;
+        if (now.read(leaf.id()).isEmpty() && !makeRoom(1)) {
+            return;
         }
         Decoded decoded = FittingReader.read(model, path, value);
         if (decoded.node() != null) {
             TreeEdits.put(now, model, leaf, decoded.node());
         }
+    }
+
+    /** Counts more leaves, if the limit allows them. */
+    private boolean makeRoom(int more) {
+        if ((long) leaves + more > leavesMax) {
+            if (!wasFull) {
+                log.atWarn()
+                        .addKeyValue("target", backend)
+                        .addKeyValue("leaves", leaves)
+                        .log("reported state is incomplete; raise the setting reported-leaves-max");
+            }
+            wasFull = true;
+            return false;
+        }
+        leaves += more;
+        return true;
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.trimtab.api.rest.node.ResourcePath;
 import dev.trimtab.apigen.Resource;
 import dev.trimtab.apigen.Verb;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -32,7 +33,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** GET and HEAD of the resources of models. */
@@ -50,12 +50,15 @@ public record ModelReads(
     public void get(Context ctx, Principal principal) {
         Query query = urls.query(ctx, Configurations.OF_ONE, PARAMETERS, ListPages.PARAMETERS);
         Media media = Media.accepted(ctx);
-        ModelRequest request = request(ctx, query, principal);
+        ModelRequest first = request(ctx, query, principal);
         Content content = content(query);
+        FetchedState fetched = configurations.refresh(first.visible(), first.path(), content);
+        ModelRequest request = fetched.isAsked() ? request(ctx, query, principal) : first;
+        fetched.warnings().forEach(warning -> ctx.res().addHeader("Trimtab-Warning", warning));
         boolean defaults = query.truth("defaults", true);
         int depth = (int) query.number("depth", 0, DEPTH_MAX, 0);
         var options = new JsonWriter.Options(media.strict(), defaults, content, depth).withAnnotations();
-        Optional<Match> match = pages.page(ctx, query, request, match(request, options), options);
+        Optional<Match> match = pages.page(ctx, query, request, match(request, options, fetched), options);
         VisibleTarget visible = fields(query, request);
 
         String tag = match.map(found ->
@@ -88,10 +91,8 @@ public record ModelReads(
     }
 
     private ModelRequest request(Context ctx, Query query, Principal principal) {
-        Supplier<ModelRequest> read = () -> ModelRequest.of(
+        return ModelRequest.of(
                 ctx, urls, Verb.GET, configurations.versions(), target -> configurations.one(query, principal, target));
-        ModelRequest request = read.get();
-        return configurations.refresh(request.visible(), request.path(), content(query)) ? read.get() : request;
     }
 
     private static VisibleTarget fields(Query query, ModelRequest request) {
@@ -139,7 +140,7 @@ public record ModelReads(
     }
 
     /** What is read; empty for a list that could have entries and has none. */
-    private static Optional<Match> match(ModelRequest request, JsonWriter.Options options) {
+    private static Optional<Match> match(ModelRequest request, JsonWriter.Options options, FetchedState fetched) {
         VisibleTarget visible = request.visible();
         List<Match> matches = visible.find(request.path(), options.content(), options.defaults());
         if (!matches.isEmpty()) {
@@ -148,7 +149,7 @@ public record ModelReads(
         if (request.place().kind() == Resource.Kind.LIST && entryAboveExists(request, options)) {
             return Optional.empty();
         }
-        throw new Failure.NotFound(request.path() + " does not exist").asException();
+        throw fetched.nothingAt(visible, request.path());
     }
 
     /** A list without entries is there when the entry it belongs to is, or when it belongs to the target itself. */

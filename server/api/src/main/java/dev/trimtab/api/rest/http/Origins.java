@@ -18,7 +18,7 @@ public final class Origins {
     /** Headers of answers that scripts of other sites may read, beyond those that they always may. */
     private static final String READABLE =
             "Allow, ETag, Link, Location, Preference-Applied, Retry-After, Trimtab-Count,"
-                    + " Trimtab-Authority, Trimtab-Cursor, Trimtab-Transaction";
+                    + " Trimtab-Authority, Trimtab-Cursor, Trimtab-Transaction, Trimtab-Warning";
 
     private final Set<String> trusted;
 

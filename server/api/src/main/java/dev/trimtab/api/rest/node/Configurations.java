@@ -6,6 +6,7 @@ import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.Content;
@@ -87,7 +88,7 @@ public final class Configurations {
     }
 
     /** See {@link ReadService#refresh}. */
-    public boolean refresh(VisibleTarget visible, Path path, Content content) {
+    public FetchedState refresh(VisibleTarget visible, Path path, Content content) {
         return reads.refresh(visible, List.of(path), content);
     }
 }

@@ -6,7 +6,7 @@ import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.ConnectionSettings.Drift;
 import dev.trimtab.core.target.DeviceProfile;
-import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
@@ -185,7 +185,7 @@ public final class TargetCatalog {
                 null,
                 profile,
                 "netconf".equals(optional(leaves, "/protocol"))
-                        ? NetconfProfile.of(
+                        ? NetconfSettings.of(
                                 leaf(leaves, "/profile"),
                                 name -> Optional.ofNullable(optional(leaves, "/netconf/" + name)))
                         : null);

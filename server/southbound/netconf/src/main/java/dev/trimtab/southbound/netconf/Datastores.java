@@ -3,8 +3,9 @@ package dev.trimtab.southbound.netconf;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.log.Leadership;
-import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -13,12 +14,13 @@ import dev.trimtab.southbound.netconf.data.EditStyle;
 import dev.trimtab.southbound.netconf.data.SubtreeFilter;
 import dev.trimtab.southbound.netconf.data.XmlData;
 import dev.trimtab.southbound.netconf.session.NetconfSession;
+import dev.trimtab.southbound.netconf.session.Profile;
 import dev.trimtab.southbound.netconf.session.RpcException;
 import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -28,43 +30,64 @@ final class Datastores {
     private static final String CANDIDATE = "candidate";
     private static final String RUNNING = "running";
     private static final String VALIDATE = "<validate><source><candidate/></source></validate>";
+    private static final String CANCEL = "<cancel-commit/>";
     private static final long TURN_WAIT_SECONDS = 5;
 
     private final NetconfSession session;
-    private final NetconfProfile profile;
+    private final NetconfSettings settings;
+    private final Profile profile;
     private final Leadership leadership;
     private final Locks locks;
     private final boolean usesCandidate;
     private final boolean hasTestOnly;
-
-    /** After a validate, netconfd answers a commit with ok and changes nothing. Its commit validates by itself. */
-    private final boolean forgetsValidatedEdits;
+    private final EditStyle style;
 
     private final ReentrantLock turn = new ReentrantLock(true);
 
-    /** The {@link System#nanoTime} before which the device does not undo its confirmed commit; null if none waits. The candidate stays locked. */
+    /** The {@link System#nanoTime} before which the device does not undo its confirmed commit; null if none waits. The locks stay. */
     private @Nullable Long expiry;
 
-    Datastores(NetconfSession session, NetconfProfile profile, Leadership leadership, LostSession.Earlier earlier) {
+    Datastores(NetconfSession session, NetconfSettings settings, Leadership leadership, LostSession.Earlier earlier) {
         this.session = session;
-        this.profile = profile;
+        this.settings = settings;
         this.leadership = leadership;
         this.locks = new Locks(session, earlier);
-        this.usesCandidate = profile.usesCandidate() && session.has(CANDIDATE);
-        this.forgetsValidatedEdits = session.isNetconfd();
+        this.usesCandidate = settings.usesCandidate() && session.has(CANDIDATE);
+        this.profile = session.profile();
         this.hasTestOnly = session.isBase11() && session.has("validate:1.1");
+        boolean usesRemove = settings.usesRemove() && session.isBase11();
+        EditStyle.Move inRunning = settings.usesInsert() ? EditStyle.Move.INSERT : EditStyle.Move.ONE_EDIT;
+        this.style = profile.style(new EditStyle(
+                usesRemove ? EditStyle.Removal.REMOVE : EditStyle.Removal.DELETE,
+                usesRemove,
+                usesCandidate ? EditStyle.Move.TWO_EDITS : inRunning));
     }
 
-    boolean canConfirm() {
-        return usesCandidate && profile.confirmsCommits() && session.has("confirmed-commit");
+    Backend.Habits habits() {
+        Set<String> hashed = profile.hashedLeaves();
+        return new Backend.Habits(style.removesHidden(), leaf -> hashed.contains(leaf.name()));
+    }
+
+    /** Why a confirmed commit is not passed on; empty if it is. */
+    Optional<String> whyNoConfirmedCommit() {
+        if (!session.has("confirmed-commit") || !session.has(CANDIDATE)) {
+            return Optional.of("the device has none");
+        }
+        if (!usesCandidate || !settings.confirmsCommits()) {
+            return Optional.of("the connection's settings exclude it");
+        }
+        if (session.has("writable-running") && profile.locksBoth() && !settings.locks()) {
+            return Optional.of("without the lock on running, a cancel could erase the edits of others");
+        }
+        return profile.unsafeCancel(session);
     }
 
     boolean canTry() {
-        return profile.validatesDryRuns() && validates() && (usesCandidate || hasTestOnly);
+        return settings.validatesDryRuns() && validates() && (usesCandidate || hasTestOnly);
     }
 
     private boolean validates() {
-        return profile.validates() && session.has("validate");
+        return settings.validates() && session.has("validate");
     }
 
     /** @param within the time for its confirmation; null if it needs none */
@@ -73,24 +96,23 @@ final class Datastores {
         turn.lock();
         boolean isSent = false;
         try {
-            List<String> edits = prepare(codec, change);
-            if (usesCandidate && !edits.isEmpty() && validates() && !forgetsValidatedEdits) {
+            EditPlan.Edits edits = prepare(codec, change, within != null);
+            if (usesCandidate && !edits.isEmpty() && validates() && profile.validatesBeforeCommit()) {
                 session.run(VALIDATE);
-            }
-            if (within != null) {
-                locks.release(RUNNING); // netconfd cannot roll back past the lock
             }
             requireLeadership();
             isSent = true;
             if (within != null) {
-                commitWithin(within);
+                beginConfirmedCommit(within);
                 return;
             }
-            if (!edits.isEmpty()) {
-                session.run(usesCandidate ? "<commit/>" : editRunning(edits.getFirst(), "test-then-set"));
+            if (!usesCandidate) {
+                send(RUNNING, edits, "test-then-set");
+            } else if (!edits.isEmpty()) {
+                session.run("<commit/>");
             }
             locks.setDirty(false);
-            if (EditPlan.inserts(edits)) {
+            if (EditPlan.inserts(edits.main())) {
                 requireOrder(codec, change);
             }
             save();
@@ -111,9 +133,11 @@ final class Datastores {
             throw new BackendUnavailableException("the device is busy with another change");
         }
         try {
-            List<String> edits = prepare(codec, change);
-            if (!edits.isEmpty()) {
-                session.run(usesCandidate ? VALIDATE : editRunning(edits.getFirst(), "test-only"));
+            EditPlan.Edits edits = prepare(codec, change, false);
+            if (!usesCandidate) {
+                send(RUNNING, edits, "test-only");
+            } else if (!edits.isEmpty()) {
+                session.run(VALIDATE);
             }
             return Optional.empty();
         } catch (RpcException e) {
@@ -126,7 +150,7 @@ final class Datastores {
     }
 
     /** Locks, and makes the edits. A candidate has them when this returns. */
-    private List<String> prepare(XmlData codec, BackendChange change)
+    private EditPlan.Edits prepare(XmlData codec, BackendChange change, boolean isConfirmed)
             throws IOException, RpcException, BackendRefusedException, BackendUnavailableException {
         if (expiry != null) {
             throw BackendUnavailableException.unfinished("the device waits for the confirmation of a commit");
@@ -139,48 +163,35 @@ final class Datastores {
                             : "it has no candidate"));
         }
         var plan = new EditPlan(codec, change);
-        if (session.isNetconfd()) {
-            plan.refuseKeys(
-                    key -> !key.equals(key.strip()),
-                    "netconfd strips blanks from a key, and would change another entry");
-            plan.refuseKeys(
-                    key -> key.contains("'") && key.contains("\""), "a key with both kinds of quotes crashes netconfd");
-        }
-        if (isWritable && profile.locks()) {
+        plan.refuseKeys(profile::keyFault);
+        boolean locksRunning = settings.locks() && (!usesCandidate || profile.locksBoth());
+        if (locksRunning && isWritable) {
             locks.take(RUNNING);
         }
         if (usesCandidate) {
             locks.take(CANDIDATE);
             if (isWritable) {
                 session.run("<discard-changes/>"); // it may lag behind what others have written to running
+            } else if (locksRunning && isConfirmed) {
+                locks.takeIfAllowed(RUNNING); // others may have candidates of their own
             }
         }
-        List<String> edits = edits(codec, plan);
+        EditPlan.Edits edits = edits(codec, plan);
         if (usesCandidate && !edits.isEmpty()) {
             locks.setDirty(true);
-            for (String edit : edits) {
-                session.run(edit(CANDIDATE, "", edit));
-            }
+            send(CANDIDATE, edits, "");
         }
         return edits;
     }
 
-    /** netconfd ignores {@code insert} on an entry that it has, and creates a leaf that it is told to remove from a missing container. */
-    private List<String> edits(XmlData codec, EditPlan plan) throws IOException, RpcException {
-        EditStyle.Move inRunning =
-                profile.usesInsert() && !session.isNetconfd() ? EditStyle.Move.INSERT : EditStyle.Move.ONE_EDIT;
+    private EditPlan.Edits edits(XmlData codec, EditPlan plan) throws IOException, RpcException {
         SubtreeFilter filter = plan.filter().orElse(null);
-        return plan.edits(
-                filter == null ? null : session.getConfig(RUNNING, filter.xml(codec)),
-                new EditStyle(
-                        profile.usesRemove() && session.isBase11(),
-                        !session.isNetconfd(),
-                        usesCandidate ? EditStyle.Move.TWO_EDITS : inRunning));
+        return plan.edits(filter == null ? null : session.running(filter.xml(codec)), style);
     }
 
     private void requireOrder(XmlData codec, BackendChange change) throws IOException, BackendRefusedException {
         try {
-            if (EditPlan.inserts(edits(codec, new EditPlan(codec, change)))) {
+            if (EditPlan.inserts(edits(codec, new EditPlan(codec, change)).main())) {
                 throw BackendRefusedException.partial(
                         "the device has taken the change, but has not moved the entries of an ordered list; set connection/netconf/insert to false");
             }
@@ -190,17 +201,57 @@ final class Datastores {
         }
     }
 
-    private String editRunning(String config, String test) {
-        return edit(
-                RUNNING,
-                (validates() ? XmlText.element("test-option", "", test) : "")
-                        + (session.has("rollback-on-error") ? "<error-option>rollback-on-error</error-option>" : ""),
-                config);
+    /** @param test the test-option for running */
+    private void send(String datastore, EditPlan.Edits edits, String test) throws IOException, RpcException {
+        String options = datastore.equals(CANDIDATE)
+                ? ""
+                : (validates() ? XmlText.element("test-option", "", test) : "")
+                        + (session.has("rollback-on-error") ? "<error-option>rollback-on-error</error-option>" : "");
+        for (String edit : edits.main()) {
+            session.run(edit(datastore, options, edit));
+        }
+        for (String edit : edits.unseen()) {
+            try {
+                session.run(edit(datastore, "<default-operation>none</default-operation>" + options, edit));
+            } catch (RpcException e) {
+                if (!e.tag().equals("data-missing")) {
+                    throw datastore.equals(CANDIDATE) ? e : e.afterOtherEdits();
+                }
+            }
+        }
     }
 
     private static String edit(String datastore, String options, String config) {
         return "<edit-config><target><" + datastore + "/></target>" + options + "<config>" + config
                 + "</config></edit-config>";
+    }
+
+    /** A refused one leaves no timer, which would keep others out and then undo their edits. */
+    private void beginConfirmedCommit(Duration within) throws IOException, RpcException {
+        try {
+            commitWithin(within);
+        } catch (RpcException refusal) {
+            if (hasCancel()) {
+                cancelIfWaiting();
+            } else if (profile.startsTimerAtRefusal() || refusal.isPartial()) {
+                session.end("the session was ended to stop the timer of a refused commit");
+            }
+            throw refusal;
+        }
+    }
+
+    private void cancelIfWaiting() throws IOException {
+        try {
+            session.run(CANCEL);
+        } catch (RpcException e) {
+            if (e.isPartial()) { // any other refusal means that no commit waits
+                session.end("the device did not cancel its confirmed commit: " + e.getMessage());
+            }
+        }
+    }
+
+    private boolean hasCancel() {
+        return session.isBase11() && session.has("confirmed-commit:1.1");
     }
 
     private void commitWithin(Duration within) throws IOException, RpcException {
@@ -241,8 +292,8 @@ final class Datastores {
         turn.lock();
         try {
             expiry = null;
-            if (session.isBase11() && session.has("confirmed-commit:1.1")) {
-                session.run("<cancel-commit/>");
+            if (hasCancel()) {
+                session.run(CANCEL);
                 return true;
             }
             session.end("the session was ended to cancel a confirmed commit");
@@ -257,8 +308,8 @@ final class Datastores {
 
     private void save() throws IOException, BackendRefusedException, BackendUnavailableException {
         try {
-            if (profile.savesStartup() && session.has("startup")) {
-                session.run("<copy-config><target><startup/></target><source><running/></source></copy-config>");
+            if (settings.savesStartup()) {
+                profile.save(session);
             }
         } catch (RpcException e) {
             String reason = "the change is in the running datastore, but was not saved to startup: " + e.getMessage();

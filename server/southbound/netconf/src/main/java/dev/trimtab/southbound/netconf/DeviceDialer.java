@@ -6,6 +6,8 @@ import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.NetconfSettings;
+import dev.trimtab.southbound.netconf.profile.Profiles;
 import dev.trimtab.southbound.netconf.session.NetconfSession;
 import dev.trimtab.southbound.netconf.session.SshDialer;
 import java.io.IOException;
@@ -16,14 +18,17 @@ import java.util.stream.Stream;
 record DeviceDialer(Supplier<SshDialer> ssh, ConnectionSettings settings, CredentialSource source, int replyBytesMax) {
     /** Tries the addresses in turn. If none answers, it tells what is wrong with the last. */
     NetconfSession open() throws IOException {
+        NetconfSettings netconf = requireNonNull(settings.netconf());
         var failure = new IOException("there is no address");
         for (String address : settings.addresses()) {
             try {
-                return new NetconfSession(
-                        ssh.get().open(address, settings.port(), credentials(), settings.connectTimeout()),
-                        requireNonNull(settings.netconf()).offersBase11(),
+                var session = new NetconfSession(
+                        ssh.get().open(address, settings, credentials()),
+                        netconf.offersBase11(),
                         settings.requestTimeout(),
                         replyBytesMax);
+                session.begin(Profiles.choose(netconf.profile(), session.capabilities()));
+                return session;
             } catch (IOException | RuntimeException e) {
                 failure = new IOException(address + ", port " + settings.port() + ": " + e.getMessage(), e);
             }

@@ -23,8 +23,7 @@ final class Locks {
     /** A device refuses the lock of a candidate with edits of others, too: RFC 6241, section 7.5. */
     void take(String datastore) throws IOException, BackendRefusedException, BackendUnavailableException {
         try {
-            session.run("<lock><target><" + datastore + "/></target></lock>");
-            held.push(datastore);
+            lock(datastore);
         } catch (RpcException e) {
             String reason = "the " + datastore + " datastore cannot be locked"
                     + e.holder().map(id -> ", session " + id + " has it").orElse("") + ": " + e.getMessage();
@@ -38,15 +37,23 @@ final class Locks {
         }
     }
 
+    /** For a datastore that is not writable. If somebody else has its lock, the commit is refused. */
+    void takeIfAllowed(String datastore) throws IOException {
+        try {
+            lock(datastore);
+        } catch (RpcException _) {
+            // Many devices have no lock on it.
+        }
+    }
+
+    private void lock(String datastore) throws IOException, RpcException {
+        session.run("<lock><target><" + datastore + "/></target></lock>");
+        held.push(datastore);
+    }
+
     /** Records whether the candidate may differ from running. */
     void setDirty(boolean mayDiffer) {
         isDirty = mayDiffer;
-    }
-
-    void release(String datastore) throws IOException, RpcException {
-        if (held.remove(datastore)) {
-            session.run("<unlock><target><" + datastore + "/></target></unlock>");
-        }
     }
 
     /** Discards and unlocks. If that fails it ends the session, which has the device do it. */
@@ -57,7 +64,7 @@ final class Locks {
             }
             isDirty = false;
             while (!held.isEmpty()) {
-                release(held.element());
+                session.run("<unlock><target><" + held.pop() + "/></target></unlock>");
             }
         } catch (IOException | RpcException e) {
             session.end("the device did not discard or unlock: " + e.getMessage());

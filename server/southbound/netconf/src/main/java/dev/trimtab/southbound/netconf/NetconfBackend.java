@@ -3,7 +3,8 @@ package dev.trimtab.southbound.netconf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.core.port.action.ActionCall;
-import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.core.read.FetchedState;
+import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.model.Path;
@@ -23,6 +24,7 @@ import dev.trimtab.southbound.netconf.session.RpcException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -32,13 +34,13 @@ import org.jspecify.annotations.Nullable;
 final class NetconfBackend implements Backend {
     private final NetconfConnection connection;
     private final Supplier<XmlData> codec;
-    private final NetconfProfile profile;
+    private final NetconfSettings settings;
     private volatile @Nullable StatePoller poller;
 
-    NetconfBackend(NetconfConnection connection, Supplier<XmlData> codec, NetconfProfile profile) {
+    NetconfBackend(NetconfConnection connection, Supplier<XmlData> codec, NetconfSettings settings) {
         this.connection = connection;
         this.codec = codec;
-        this.profile = profile;
+        this.settings = settings;
     }
 
     @Override
@@ -76,9 +78,14 @@ final class NetconfBackend implements Backend {
     }
 
     @Override
+    public Optional<String> whyNoRollbackTimer() {
+        return connection.live().flatMap(live -> live.datastores().whyNoConfirmedCommit());
+    }
+
+    @Override
     public Optional<RollbackTimer> rollbackTimer() throws BackendUnavailableException {
         return Optional.of(connection.require().datastores())
-                .filter(Datastores::canConfirm)
+                .filter(datastores -> datastores.whyNoConfirmedCommit().isEmpty())
                 .map(SessionTimer::new);
     }
 
@@ -114,15 +121,20 @@ final class NetconfBackend implements Backend {
 
     @Override
     public List<Reading> read(Path at) throws BackendRefusedException, BackendUnavailableException {
+        return read(List.of(at), at);
+    }
+
+    @Override
+    public List<Reading> read(List<Path> places) throws BackendRefusedException, BackendUnavailableException {
+        return places.isEmpty() ? List.of() : read(places, Path.ROOT);
+    }
+
+    private List<Reading> read(List<Path> places, Path at) throws BackendRefusedException, BackendUnavailableException {
         XmlData xml = codec.get();
         try {
-            return readings(
-                    xml.read(connection
-                            .reader()
-                            .getConfig(
-                                    "running",
-                                    new SubtreeFilter(xml.root()).add(at).xml(xml))),
-                    at);
+            var filter = new SubtreeFilter(xml.root());
+            places.forEach(filter::add);
+            return readings(xml.read(connection.reader().running(filter.xml(xml))), at);
         } catch (RpcException | UnwritableException e) {
             throw new BackendRefusedException(String.valueOf(e.getMessage()));
         } catch (IOException e) {
@@ -135,9 +147,19 @@ final class NetconfBackend implements Backend {
         return true;
     }
 
+    @Override
+    public Habits habits() {
+        return connection.live().map(live -> live.datastores().habits()).orElse(Habits.STANDARD);
+    }
+
+    /** If nothing at the path can be read, an empty root carries the names of the unreadable values. */
     static List<Reading> readings(DataNode tree, Path at) {
-        return JsonData.at(tree, at).map(json -> new Reading(at, new Value.Json(json, true))).stream()
-                .toList();
+        Map<Path, String> unreadable = tree.unreadable();
+        return JsonData.at(tree, at)
+                .map(json -> List.of(new Reading(at, new Value.Json(json, true), unreadable)))
+                .orElseGet(() -> unreadable.isEmpty()
+                        ? List.of()
+                        : List.of(new Reading(Path.ROOT, new Value.Json("{}".getBytes(UTF_8), true), unreadable)));
     }
 
     @Override
@@ -191,13 +213,13 @@ final class NetconfBackend implements Backend {
         }
         var next = new StatePoller(connection, live, codec.get(), follower);
         poller = next;
-        Thread.ofVirtual().name("trimtab-netconf-state").start(() -> next.run(profile.stateInterval()));
+        Thread.ofVirtual().name("trimtab-netconf-state").start(() -> next.run(settings.stateInterval()));
     }
 
     @Override
-    public boolean refresh(List<Path> paths) {
+    public FetchedState refresh(List<Path> paths) {
         StatePoller present = poller;
-        return present != null && session() != 0 && present.refresh(paths);
+        return present == null || session() == 0 ? FetchedState.NONE : present.refresh(paths);
     }
 
     @Override

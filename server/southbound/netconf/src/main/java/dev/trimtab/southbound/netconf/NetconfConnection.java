@@ -2,7 +2,7 @@ package dev.trimtab.southbound.netconf;
 
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.log.Leadership;
-import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.netconf.library.DeviceModule;
@@ -27,7 +27,7 @@ final class NetconfConnection implements AutoCloseable {
     private static final int LOGIN_PAUSE_SECONDS = 60;
 
     private final DeviceDialer dialer;
-    private final NetconfProfile profile;
+    private final NetconfSettings settings;
     private final Leadership leadership;
     private final Runnable onSession;
     private final LostSession lost = new LostSession();
@@ -42,9 +42,9 @@ final class NetconfConnection implements AutoCloseable {
     /** The session for changes. */
     record Live(long number, NetconfSession session, Datastores datastores, List<Backend.Module> modules) {}
 
-    NetconfConnection(DeviceDialer dialer, NetconfProfile profile, Leadership leadership, Runnable onSession) {
+    NetconfConnection(DeviceDialer dialer, NetconfSettings settings, Leadership leadership, Runnable onSession) {
         this.dialer = dialer;
-        this.profile = profile;
+        this.settings = settings;
         this.leadership = leadership;
         this.onSession = onSession;
     }
@@ -111,7 +111,7 @@ final class NetconfConnection implements AutoCloseable {
             live = new Live(
                     ++sessions,
                     session,
-                    new Datastores(session, profile, leadership, lost.follow(session)),
+                    new Datastores(session, settings, leadership, lost.follow(session)),
                     modules(session));
             problem = "";
             failures = Math.min(failures, 2);

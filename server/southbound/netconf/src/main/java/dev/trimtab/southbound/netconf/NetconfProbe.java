@@ -36,7 +36,8 @@ public record NetconfProbe(ConnectionSettings settings, CredentialSource credent
                 NetconfSession session = open(ssh)) {
             String offered = USED.stream().filter(session::has).collect(Collectors.joining(", "));
             return "The device answers in NETCONF " + (session.isBase11() ? "1.1" : "1.0")
-                    + (offered.isEmpty() ? "" : ", and offers " + offered);
+                    + (offered.isEmpty() ? "" : ", and offers " + offered) + ". Its profile is "
+                    + session.profile().name();
         }
     }
 

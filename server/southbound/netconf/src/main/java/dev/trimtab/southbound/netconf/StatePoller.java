@@ -1,17 +1,22 @@
 package dev.trimtab.southbound.netconf;
 
+import dev.trimtab.core.read.FetchedState;
+import dev.trimtab.core.read.FetchedState.Gap;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.backend.ReportListener;
 import dev.trimtab.southbound.netconf.data.SubtreeFilter;
 import dev.trimtab.southbound.netconf.data.XmlData;
 import dev.trimtab.southbound.netconf.session.NetconfSession;
 import dev.trimtab.southbound.netconf.session.RpcException;
+import dev.trimtab.southbound.netconf.xml.XmlElement;
 import dev.trimtab.southbound.state.Observation;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +33,9 @@ final class StatePoller {
     private static final Logger log = LoggerFactory.getLogger(StatePoller.class);
     private static final Duration READER_WAIT = Duration.ofSeconds(3);
 
+    private static final String LATE =
+            "the device has not answered within " + READER_WAIT.toSeconds() + " s, so these are its last values";
+
     private final NetconfConnection connection;
     private final NetconfSession main;
     private final XmlData codec;
@@ -35,7 +43,7 @@ final class StatePoller {
     private final List<SchemaNode> tops;
 
     /** The reads that have not begun. All who ask until then share one. */
-    private final Map<SchemaNode, CompletableFuture<Boolean>> waiting = new ConcurrentHashMap<>();
+    private final Map<SchemaNode, CompletableFuture<List<Gap>>> waiting = new ConcurrentHashMap<>();
 
     private final Set<SchemaNode> failing = ConcurrentHashMap.newKeySet();
     private final ReentrantLock turn = new ReentrantLock(true);
@@ -65,16 +73,20 @@ final class StatePoller {
     }
 
     /** See {@link Backend#refresh}. */
-    boolean refresh(List<Path> paths) {
-        CompletableFuture<?>[] reads = tops.stream()
+    FetchedState refresh(List<Path> paths) {
+        List<CompletableFuture<List<Gap>>> reads = tops.stream()
                 .filter(top -> paths.stream().anyMatch(path -> hasStateAt(top, path)))
-                .map(this::ask)
-                .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(reads)
-                .thenApply(_ -> true)
-                .completeOnTimeout(false, READER_WAIT.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
-        return reads.length > 0;
+                .map(top -> ask(top).copy()
+                        .completeOnTimeout(
+                                List.of(new Gap(top.path(), LATE)), READER_WAIT.toMillis(), TimeUnit.MILLISECONDS))
+                .toList();
+        return new FetchedState(
+                !reads.isEmpty(),
+                reads.stream()
+                        .flatMap(read -> read.join().stream())
+                        .filter(gap ->
+                                paths.stream().anyMatch(path -> path.hasWildcard() || Remark.overlap(gap.path(), path)))
+                        .toList());
     }
 
     private boolean hasStateAt(SchemaNode top, Path path) {
@@ -86,42 +98,57 @@ final class StatePoller {
                 && codec.root().descendant(path).map(Observation::hasState).orElse(path.hasWildcard());
     }
 
-    private CompletableFuture<Boolean> ask(SchemaNode top) {
-        var done = new CompletableFuture<Boolean>();
-        CompletableFuture<Boolean> shared = waiting.putIfAbsent(top, done);
+    private CompletableFuture<List<Gap>> ask(SchemaNode top) {
+        var done = new CompletableFuture<List<Gap>>();
+        CompletableFuture<List<Gap>> shared = waiting.putIfAbsent(top, done);
         if (shared != null) {
             return shared;
         }
         Thread.startVirtualThread(() -> {
+            List<Gap> gaps = new ArrayList<>();
             turn.lock();
             try {
                 waiting.remove(top, done);
-                follower.told(List.of(top.path()), read(top));
+                List<Backend.Reading> found = read(top, gaps);
+                found.forEach(one -> one.unreadable().forEach((path, reason) -> gaps.add(new Gap(path, reason))));
+                follower.told(List.of(top.path()), found);
                 follower.flush();
+                logOnce(top, gaps);
             } finally {
                 turn.unlock();
-                done.complete(true);
+                done.complete(gaps);
             }
         });
         return done;
     }
 
-    /** State that cannot be read is no longer shown. */
-    private List<Backend.Reading> read(SchemaNode top) {
+    /** Data that comes with an error is shown. State that cannot be read is no longer shown. */
+    private List<Backend.Reading> read(SchemaNode top, List<Gap> gaps) {
         try {
-            List<Backend.Reading> found =
-                    NetconfBackend.readings(codec.read(connection.reader().get(SubtreeFilter.ofState(top))), Path.ROOT);
-            failing.remove(top);
-            return found;
-        } catch (IOException | RpcException | BackendUnavailableException e) {
-            if (main.isOpen() && failing.add(top)) {
-                log.atWarn()
-                        .addKeyValue("address", connection.address())
-                        .addKeyValue("path", top.path())
-                        .addKeyValue("reason", e.getMessage())
-                        .log("the device's state cannot be read");
-            }
+            return readings(connection.reader().get(SubtreeFilter.ofState(top)));
+        } catch (RpcException e) {
+            gaps.add(new Gap(top.path(), String.valueOf(e.getMessage())));
+            return e.data().map(this::readings).orElse(List.of());
+        } catch (IOException | BackendUnavailableException e) {
+            gaps.add(new Gap(top.path(), "the session for reads has failed; the server's log has the cause"));
+            logOnce(top, List.of(new Gap(top.path(), String.valueOf(e.getMessage()))));
             return List.of();
+        }
+    }
+
+    private List<Backend.Reading> readings(XmlElement data) {
+        return NetconfBackend.readings(codec.read(data), Path.ROOT);
+    }
+
+    private void logOnce(SchemaNode top, List<Gap> gaps) {
+        if (gaps.isEmpty()) {
+            failing.remove(top);
+        } else if (main.isOpen() && failing.add(top)) {
+            log.atWarn()
+                    .addKeyValue("address", connection.address())
+                    .addKeyValue("path", gaps.getFirst().path())
+                    .addKeyValue("reason", gaps.getFirst().reason())
+                    .log("the device's state cannot be read");
         }
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.core.log.Leadership;
-import dev.trimtab.core.target.NetconfProfile;
+import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -29,7 +29,7 @@ class DatastoresTest {
 
     private static void change(ScriptedDevice device, Leadership leadership) throws Exception {
         var earlier = new LostSession.Earlier(List.of(List.of("3", "", "", "noon")));
-        new Datastores(device.open(), NetconfProfile.of("standard", _ -> Optional.empty()), leadership, earlier)
+        new Datastores(device.open(), NetconfSettings.of("standard", _ -> Optional.empty()), leadership, earlier)
                 .change(EditsTest.CODEC, EditsTest.update("/name", "\"a\""), null);
     }
 
@@ -64,7 +64,7 @@ class DatastoresTest {
                 .open();
         var datastores = new Datastores(
                 session,
-                NetconfProfile.of("standard", _ -> Optional.empty()),
+                NetconfSettings.of("standard", _ -> Optional.empty()),
                 LEADER,
                 new LostSession.Earlier(List.of()));
         BackendChange swap = EditsTest.update("/hop", "[\"b\",\"a\"]");

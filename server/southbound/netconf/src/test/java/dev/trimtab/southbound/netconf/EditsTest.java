@@ -17,10 +17,10 @@ import dev.trimtab.southbound.netconf.data.EditPlan;
 import dev.trimtab.southbound.netconf.data.EditStyle;
 import dev.trimtab.southbound.netconf.data.JsonData;
 import dev.trimtab.southbound.netconf.data.XmlData;
+import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
 import dev.trimtab.southbound.netconf.xml.XmlReader;
 import dev.trimtab.southbound.netconf.xml.XmlText;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,12 +52,13 @@ class EditsTest {
     }
 
     private static XmlElement data(String xml) throws IOException {
-        return XmlReader.read(new ByteArrayInputStream(("<data>" + xml + "</data>").getBytes(UTF_8)), 100)
-                .root();
+        return XmlReader.read("<data>" + xml + "</data>", 100).root();
     }
 
     private static List<String> edits(BackendChange change, String present) throws IOException {
-        return new EditPlan(CODEC, change).edits(data(present), new EditStyle(true, true, EditStyle.Move.TWO_EDITS));
+        return new EditPlan(CODEC, change)
+                .edits(data(present), new EditStyle(EditStyle.Removal.REMOVE, true, EditStyle.Move.TWO_EDITS))
+                .main();
     }
 
     @Test
@@ -84,6 +85,33 @@ class EditsTest {
         assertThat(edits(delete, "")).isEmpty();
         assertThat(edits(delete, PORT + "</port>"))
                 .containsExactly(PORT + "<speed xmlns:nc=\"" + XmlText.NETCONF + "\" nc:operation=\"remove\"/></port>");
+    }
+
+    @Test
+    void leafOfAnEntryThatIsNotShownIsRemovedInAnEditOfItsOwn() throws IOException {
+        var delete = new BackendChange(1, List.of(Path.parse("/port[id=red]/speed")), List.of(), List.of());
+        var plan = new EditPlan(CODEC, delete);
+
+        assertThat(plan.edits(data(""), new EditStyle(EditStyle.Removal.REMOVE, true, EditStyle.Move.TWO_EDITS))
+                        .unseen())
+                .containsExactly(PORT + "<speed xmlns:nc=\"" + XmlText.NETCONF + "\" nc:operation=\"remove\"/></port>");
+        assertThat(plan.edits(data(""), new EditStyle(EditStyle.Removal.DELETE, false, EditStyle.Move.TWO_EDITS))
+                        .isEmpty())
+                .isTrue();
+    }
+
+    @Test
+    void unreadableValuesAreNamedAndLeftOut() throws IOException {
+        DataNode tree = CODEC.read(data(XmlDecoder.decode(("<hop>a</hop><hop>&#1;</hop><name>fine</name>"
+                        + "<address><ip>::1</ip><length>&#1;</length></address><address><ip>&#1;</ip></address>")
+                .getBytes(UTF_8))));
+
+        assertThat(tree.unreadable().keySet())
+                .map(Path::toString)
+                .containsExactly("/hop", "/address[ip=::1]/length", "/address[ip=\uFFFD]");
+        assertThat(JsonData.at(tree, Path.ROOT).orElseThrow())
+                .asString(UTF_8)
+                .isEqualTo("{\"m:address\":[{\"m:ip\":\"::1\"}],\"m:name\":\"fine\"}");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,7 @@ public final class DataNode {
     private final String value;
     private final Map<SchemaNode, Map<List<String>, DataNode>> children;
     private final Set<String> unknown;
+    private boolean isUnreadable;
 
     /** @param value of a leaf as RFC 7951 spells it, of anydata its JSON, and otherwise empty */
     DataNode(SchemaNode schema, String value) {
@@ -31,6 +35,13 @@ public final class DataNode {
         this.value = value;
         this.children = hasValue(schema) ? Map.of() : new LinkedHashMap<>();
         this.unknown = hasValue(schema) ? Set.of() : new LinkedHashSet<>();
+    }
+
+    /** A leaf whose value has U+FFFD in place of something that could not be decoded. */
+    static DataNode unreadable(SchemaNode schema, String value) {
+        var node = new DataNode(schema, value);
+        node.isUnreadable = true;
+        return node;
     }
 
     static boolean hasValue(SchemaNode schema) {
@@ -66,7 +77,44 @@ public final class DataNode {
     }
 
     boolean hasUnknownBelow() {
-        return !unknown.isEmpty() || children().anyMatch(DataNode::hasUnknownBelow);
+        return isUnreadable || !unknown.isEmpty() || children().anyMatch(DataNode::hasUnknownBelow);
+    }
+
+    /** The children with a name that can be shown. A leaf-list is one value, and an entry needs its keys. */
+    List<DataNode> readable(SchemaNode member) {
+        Collection<DataNode> all = instances(member).values();
+        return all.stream().anyMatch(one -> one.isUnreadable)
+                ? List.of()
+                : all.stream().filter(DataNode::hasReadableKeys).toList();
+    }
+
+    private boolean hasReadableKeys() {
+        return keys().noneMatch(key -> key.isUnreadable);
+    }
+
+    /** The nodes below a root that {@link #readable} leaves out, each with the reason. */
+    public Map<Path, String> unreadable() {
+        Map<Path, String> found = new LinkedHashMap<>();
+        addUnreadable(() -> Path.ROOT, found);
+        return found;
+    }
+
+    private void addUnreadable(Supplier<Path> path, Map<Path, String> found) {
+        if (isUnreadable || !hasReadableKeys()) {
+            found.put(path.get(), "the device sends a byte or a control character in it that XML does not allow");
+        } else {
+            children.values()
+                    .forEach(group -> group.values()
+                            .forEach(child ->
+                                    child.addUnreadable(() -> path.get().child(child.element()), found)));
+        }
+    }
+
+    private PathElement element() {
+        return new PathElement(
+                schema.path().elements().getLast().name(),
+                keys().collect(Collectors.toMap(
+                        key -> key.schema.name(), DataNode::canonical, (first, _) -> first, LinkedHashMap::new)));
     }
 
     /** The schemas of its children: the keys first, then in the order of the model. */
@@ -117,12 +165,14 @@ public final class DataNode {
     }
 
     /** The child with the name and the ID of another node. */
-    @Nullable DataNode find(DataNode like) {
+    @Nullable
+    DataNode find(DataNode like) {
         return instances(like.schema).get(like.id());
     }
 
     /** The container or entry at a path. */
-    @Nullable DataNode find(Path path) {
+    @Nullable
+    DataNode find(Path path) {
         DataNode node = this;
         for (PathElement element : path.elements()) {
             node = node == null ? null : node.find(named(node.schema, element));

@@ -10,9 +10,12 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +45,12 @@ public final class EditPlan {
                 .toList();
     }
 
-    /** Refuses the change if it writes an entry with such a key. */
-    public void refuseKeys(Predicate<String> isHarmful, String reason) {
-        writtenKeys().filter(key -> isHarmful.test(key.value())).findAny().ifPresent(key -> {
-            throw new UnwritableException(key.schema().path(), reason);
-        });
+    /** Refuses the change if it writes an entry with a key that has a fault. */
+    public void refuseKeys(Function<String, Optional<String>> fault) {
+        writtenKeys()
+                .forEach(key -> fault.apply(key.value()).ifPresent(reason -> {
+                    throw new UnwritableException(key.schema().path(), reason);
+                }));
     }
 
     private Stream<DataNode> writtenKeys() {
@@ -80,9 +84,17 @@ public final class EditPlan {
     /**
      * The content of each edit-config; none if the device has the change already.
      *
-     * @param present the answer to {@link #filter}; null if there is no filter
+     * @param unseen each removes nodes from one entry that the device does not show. They must not create it, so they are for the default
+     *     operation {@code none}, and fail with {@code data-missing} if it does not exist
      */
-    public List<String> edits(@Nullable XmlElement present, EditStyle style) {
+    public record Edits(List<String> main, List<String> unseen) {
+        public boolean isEmpty() {
+            return main.isEmpty() && unseen.isEmpty();
+        }
+    }
+
+    /** @param present the answer to {@link #filter}; null if there is no filter */
+    public Edits edits(@Nullable XmlElement present, EditStyle style) {
         DataNode before = present == null ? new DataNode(codec.root(), "") : codec.read(present);
         DataNode after = before.copy();
         deletes.forEach(path -> delete(after, path));
@@ -97,10 +109,38 @@ public final class EditPlan {
             }
         }
         updates.forEach(write -> after.merge(write.tree()));
-        if (style.usesRemove() && style.removesHidden()) {
-            deletes.forEach(path -> assumePresent(before, after, path));
+        var writer = new EditWriter(codec, style);
+        List<String> unseen = new ArrayList<>();
+        if (style.removesHidden()) {
+            assumePresent(before, after).forEach((anchor, tree) -> unseen.addAll(writer.between(tree, only(anchor))));
         }
-        return new EditWriter(codec, style).between(before, after);
+        return new Edits(writer.between(before, after), unseen);
+    }
+
+    /**
+     * A device may hide a node that it has, such as a password. It is added to {@code before}, so that it is removed all the same.
+     *
+     * @return the nodes whose {@link #anchor} is not shown either, by that anchor
+     */
+    private Map<Path, DataNode> assumePresent(DataNode before, DataNode after) {
+        Map<Path, DataNode> unseen = new LinkedHashMap<>();
+        for (Path path : deletes) {
+            if (canBeNamed(path) && after.find(path) == null) {
+                Path anchor = anchor(path);
+                if (before.find(anchor) == null) {
+                    unseen.computeIfAbsent(anchor, this::only).make(path);
+                } else if (after.find(anchor) != null) {
+                    before.make(path);
+                }
+            }
+        }
+        return unseen;
+    }
+
+    private DataNode only(Path path) {
+        var root = new DataNode(codec.root(), "");
+        root.make(path);
+        return root;
     }
 
     /** Whether edits move an entry with {@code insert}. */
@@ -117,26 +157,26 @@ public final class EditPlan {
         }
     }
 
-    /** A device may hide a node that it has, such as a password. It is removed all the same, unless that could create something above it. */
-    private static void assumePresent(DataNode before, DataNode after, Path path) {
-        SchemaNode schema = before.schema().descendant(path).orElseThrow();
+    /** Whether a node can be removed without knowing its value or its entries. */
+    private boolean canBeNamed(Path path) {
+        SchemaNode schema = codec.root().descendant(path).orElseThrow();
         boolean needsValue = schema.kind() == Kind.LEAF_LIST
                 || (schema.kind() == Kind.LEAF && schema.type().resolved().base() == LeafType.Base.UNION);
-        if (path.isRoot()
-                || needsValue
-                || path.elements().getLast().keys().size() < schema.keys().size()) {
-            return;
-        }
-        SchemaNode above = requireNonNull(schema.parent());
+        return !path.isRoot()
+                && !needsValue
+                && path.elements().getLast().keys().size() == schema.keys().size();
+    }
+
+    /** The nearest node above that an edit would create by naming it; the root if there is none. */
+    private Path anchor(Path path) {
         Path anchor = path.parent();
+        SchemaNode above = codec.root().descendant(anchor).orElseThrow();
         while (above.kind() == Kind.CONTAINER
                 && !above.presence()
                 && above.choices().isEmpty()) {
             above = requireNonNull(above.parent());
             anchor = anchor.parent();
         }
-        if (before.find(anchor) != null && after.find(anchor) != null && after.find(path) == null) {
-            before.make(path);
-        }
+        return anchor;
     }
 }

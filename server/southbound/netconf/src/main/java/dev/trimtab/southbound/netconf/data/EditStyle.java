@@ -3,10 +3,19 @@ package dev.trimtab.southbound.netconf.data;
 /**
  * How edits are written for a device.
  *
- * @param usesRemove whether it has the operation {@code remove}
  * @param removesHidden whether a node is removed although a read does not show it
  */
-public record EditStyle(boolean usesRemove, boolean removesHidden, Move move) {
+public record EditStyle(Removal removal, boolean removesHidden, Move move) {
+    /** How a node is deleted. */
+    public enum Removal {
+        /** With the operation {@code remove}. A leaf has its value: some devices check the type even here. */
+        REMOVE,
+        /** The same with {@code delete}. */
+        DELETE,
+        /** With {@code delete}, and a leaf is an empty element. */
+        DELETE_EMPTY
+    }
+
     /** How an entry gets to the end of its ordered list. */
     public enum Move {
         /** A first edit deletes it, and a second adds it. Atomic only in a candidate. */

@@ -74,7 +74,8 @@ record EditWriter(XmlData codec, EditStyle style) {
     private void move(DataNode old, DataNode node, Edits edits) {
         if (old.hasUnknownBelow()) {
             throw new UnwritableException(
-                    old.schema().path(), "an entry that has to move has nodes that the model does not know");
+                    old.schema().path(),
+                    "an entry that has to move has nodes that the model does not know, or that cannot be read");
         }
         switch (style.move()) {
             case TWO_EDITS -> {
@@ -86,11 +87,10 @@ record EditWriter(XmlData codec, EditStyle style) {
         }
     }
 
-    /** A leaf has its value: some devices check the type even here. */
     private String removal(DataNode old) {
-        String operation = OPERATION + (style.usesRemove() ? "\"remove\"" : "\"delete\"");
+        String operation = OPERATION + (style.removal() == EditStyle.Removal.REMOVE ? "\"remove\"" : "\"delete\"");
         Kind kind = old.schema().kind();
-        return kind == Kind.LEAF || kind == Kind.LEAF_LIST
+        return (kind == Kind.LEAF && style.removal() != EditStyle.Removal.DELETE_EMPTY) || kind == Kind.LEAF_LIST
                 ? codec.write(old, operation)
                 : XmlData.element(old.schema(), operation, codec.write(old.keys()));
     }

@@ -60,7 +60,7 @@ public final class JsonData {
                 schema, value.isFloatingPointNumber() ? value.decimalValue().toPlainString() : value.asText());
     }
 
-    /** The value of a tree at a path. A node that the model lacks is an empty object, so that readers name it. */
+    /** The value of a tree at a path. A node that the model lacks is an empty object, so that readers name it. Unreadable values are left out. */
     public static Optional<byte[]> at(DataNode root, Path path) {
         boolean isObject = path.isRoot() || !path.elements().getLast().keys().isEmpty();
         DataNode node = root.find(isObject ? path : path.parent());
@@ -70,7 +70,7 @@ public final class JsonData {
         SchemaNode member = isObject
                 ? null
                 : DataNode.childSchema(node.schema(), path.elements().getLast().name());
-        if (member != null && node.instances(member).isEmpty()) {
+        if (member != null && node.readable(member).isEmpty()) {
             return Optional.empty();
         }
         var bytes = new ByteArrayOutputStream();
@@ -91,7 +91,7 @@ public final class JsonData {
         if (isArray) {
             out.writeStartArray();
         }
-        for (DataNode node : parent.instances(member).values()) {
+        for (DataNode node : parent.readable(member)) {
             write(node, out);
         }
         if (isArray) {
@@ -113,8 +113,10 @@ public final class JsonData {
             case ROOT, CONTAINER, LIST -> {
                 out.writeStartObject();
                 for (SchemaNode member : node.members()) {
-                    out.writeFieldName(member.qualifiedName());
-                    writeMember(node, member, out);
+                    if (!node.readable(member).isEmpty()) {
+                        out.writeFieldName(member.qualifiedName());
+                        writeMember(node, member, out);
+                    }
                 }
                 for (String name : node.unknown()) {
                     out.writeObjectFieldStart(name);

@@ -6,6 +6,7 @@ import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.state.Observation;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,25 +60,27 @@ public final class SubtreeFilter {
                 .computeIfAbsent(like.id(), _ -> new SubtreeFilter(like));
     }
 
-    /** Empty if everything is selected. */
-    public Optional<String> xml(XmlData codec) {
-        return isWhole ? Optional.empty() : Optional.of(content(codec));
+    /** The elements at the top of the filter; empty if everything is selected. */
+    public Optional<List<String>> xml(XmlData codec) {
+        return isWhole ? Optional.empty() : Optional.of(elements(codec));
+    }
+
+    private List<String> elements(XmlData codec) {
+        List<String> xml = new ArrayList<>();
+        children.forEach((schema, entries) -> {
+            if (DataNode.hasValue(schema)
+                    || entries.size() > ENTRIES_MAX
+                    || !entries.values().stream().allMatch(SubtreeFilter::canBeMatched)) {
+                xml.add(XmlData.element(schema, "", ""));
+            } else {
+                entries.values().forEach(entry -> xml.add(XmlData.element(schema, "", entry.content(codec))));
+            }
+        });
+        return xml;
     }
 
     private String content(XmlData codec) {
-        var xml = new StringBuilder(codec.write(node.keys()));
-        if (!isWhole) {
-            children.forEach((schema, entries) -> {
-                if (DataNode.hasValue(schema)
-                        || entries.size() > ENTRIES_MAX
-                        || !entries.values().stream().allMatch(SubtreeFilter::canBeMatched)) {
-                    xml.append(XmlData.element(schema, "", ""));
-                } else {
-                    entries.values().forEach(entry -> xml.append(XmlData.element(schema, "", entry.content(codec))));
-                }
-            });
-        }
-        return xml.toString();
+        return codec.write(node.keys()) + (isWhole ? "" : String.join("", elements(codec)));
     }
 
     /** Devices match keys as text, and strip it. */

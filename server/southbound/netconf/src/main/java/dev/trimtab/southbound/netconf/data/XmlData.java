@@ -16,7 +16,6 @@ import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,15 +33,12 @@ public final class XmlData {
         return root;
     }
 
-    /** The tree in a reply's {@code data}. Lists without keys are left out: no path leads to their entries. */
+    /** The tree in a reply's {@code data}. */
     public DataNode read(XmlElement data) {
-        return read(
-                root,
-                data.children(),
-                schema -> schema.kind() != Kind.LIST || !schema.keys().isEmpty());
+        return read(root, data.children());
     }
 
-    private DataNode read(SchemaNode schema, List<XmlElement> elements, Predicate<SchemaNode> isWanted) {
+    private DataNode read(SchemaNode schema, List<XmlElement> elements) {
         var node = new DataNode(schema, "");
         for (XmlElement element : elements) {
             boolean lacksNamespace =
@@ -51,10 +47,12 @@ public final class XmlData {
             SchemaNode child = schema.child(name);
             if (child == null) {
                 node.unknown().add(name);
-            } else if (isWanted.test(child)) {
+            } else if (DataNode.hasValue(child) && element.everything().anyMatch(XmlElement::isDamaged)) {
+                node.add(DataNode.unreadable(child, element.text()));
+            } else {
                 node.add(
                         switch (child.kind()) {
-                            case ROOT, CONTAINER, LIST -> read(child, element.children(), isWanted);
+                            case ROOT, CONTAINER, LIST -> read(child, element.children());
                             case LEAF, LEAF_LIST -> values.read(child, element.text(), element.scope());
                             case ANYDATA ->
                                 new DataNode(child, withoutSchema(element).toString());
@@ -85,16 +83,15 @@ public final class XmlData {
         return path.isRoot() ? xml : XmlText.element("action", XmlText.attribute("xmlns", XmlText.YANG), xml);
     }
 
-    /** The output in the reply to a {@link #call}, as JSON. */
+    /** The output in the reply to a {@link #call}, as JSON. It is for people, so it has U+FFFD for what cannot be decoded. */
     public String output(SchemaAction action, XmlElement reply) {
         List<XmlElement> members = reply.children().stream()
                 .filter(one -> !(one.namespace().equals(reply.namespace())
                         && one.name().matches("ok|rpc-error")))
                 .toList();
-        return new String(
-                JsonData.at(read(action.output(), members, _ -> true), Path.ROOT)
-                        .orElseThrow(),
-                UTF_8);
+        DataNode output =
+                read(action.output(), members.stream().map(XmlElement::asShown).toList());
+        return new String(JsonData.at(output, Path.ROOT).orElseThrow(), UTF_8);
     }
 
     String write(Stream<DataNode> nodes) {

@@ -91,8 +91,8 @@ public final class ModelDownload {
         if (System.nanoTime() - begun > TIME_MAX.toNanos()) {
             throw new IOException("it has not given its modules within " + TIME_MAX.toMinutes() + " minutes");
         }
-        if (session.isNetconfd() && module.name().equals("ietf-netconf")) {
-            return Set.of(); // asking for it corrupts netconfd's memory
+        if (!session.profile().givesSchema(module.name())) {
+            return Set.of();
         }
         try {
             String text = session.data(XmlText.element(

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.netconf.session;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +17,7 @@ final class Framing {
     private final OutputStream out;
     private final long bytesMax;
     private boolean isChunked;
+    private long count;
 
     Framing(InputStream in, OutputStream out, long bytesMax) {
         this.in = new BufferedInputStream(in, 2048);
@@ -37,41 +39,33 @@ final class Framing {
         out.flush();
     }
 
-    /** The next message, without white space before it. It has to be read to its end. */
-    InputStream next() {
-        return new Incoming();
+    /** The messages from here on share the limit of bytes, as the pages of one reply do. */
+    void resetCount() {
+        count = 0;
     }
 
-    private final class Incoming extends InputStream {
-        private long count;
+    /** The next message, without white space and NULs before it. */
+    byte[] next() throws IOException {
+        return new Incoming().readAll();
+    }
+
+    private final class Incoming {
         private long leftOfChunk;
         private boolean hasBegun;
-        private boolean hasEnded;
 
-        @Override
-        public int read() throws IOException {
-            while (!hasEnded) {
-                int next = isChunked ? ofChunks() : beforeMark();
-                hasEnded = next < 0;
-                hasBegun |= !Character.isWhitespace(next);
+        byte[] readAll() throws IOException {
+            var bytes = new ByteArrayOutputStream();
+            for (int next = read(); next >= 0; next = read()) {
+                hasBegun |= next > ' ';
                 if (hasBegun) {
-                    return next;
+                    bytes.write(next);
                 }
             }
-            return -1;
+            return bytes.toByteArray();
         }
 
-        /** The inherited method would swallow a failure. */
-        @Override
-        public int read(byte[] bytes, int offset, int length) throws IOException {
-            for (int i = 0; i < length; i++) {
-                int next = read();
-                if (next < 0) {
-                    return i == 0 ? -1 : i;
-                }
-                bytes[offset + i] = (byte) next;
-            }
-            return length;
+        private int read() throws IOException {
+            return isChunked ? ofChunks() : beforeMark();
         }
 
         private int beforeMark() throws IOException {
@@ -99,7 +93,7 @@ final class Framing {
         /** 0 at the end of the message. */
         private long chunkSize() throws IOException {
             int next = take();
-            while (Character.isWhitespace(next)) {
+            while (next <= ' ') {
                 next = take();
             }
             var header = new StringBuilder();

@@ -1,11 +1,13 @@
 package dev.trimtab.southbound.netconf.session;
 
-import com.google.common.util.concurrent.Uninterruptibles;
+import dev.trimtab.southbound.netconf.xml.MalformedXmlException;
+import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlElement;
 import dev.trimtab.southbound.netconf.xml.XmlReader;
 import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,28 +17,29 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One session. RPCs run one at a time. Any {@link IOException} ends the session, since replies could no longer be matched to requests.
- * Thread-safe.
+ * One session. RPCs run one at a time. Any {@link IOException} ends the session, since replies could no longer be matched to requests. A
+ * whole reply that is not understood is an {@link RpcException}, and ends nothing. Thread-safe.
  */
 public final class NetconfSession implements AutoCloseable {
-    private static final String BASE = "urn:ietf:params:netconf:base:";
+    /** For the answer to {@code close-session}. */
+    static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
 
-    /** With these, one reply takes about a quarter of the heap at most. */
+    /** With these, one reply takes about a third of the heap at most. */
     private static final long ELEMENTS_MAX = Runtime.getRuntime().maxMemory() / 2048;
 
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 32;
-
-    /** netconfd does not answer an RPC that it reads together with the hello, and NETCONF has no sign that a hello was read. */
-    private static final Duration AFTER_HELLO = Duration.ofMillis(100);
+    private static final int PAGES_MAX = 10_000;
 
     private final Transport transport;
     private final Framing framing;
     private final Duration timeout;
     private final ReentrantLock turn = new ReentrantLock(true);
-    private final List<String> capabilities;
-    private final String id;
+    private final Hello hello;
     private final boolean isBase11;
     private long messages;
+    private volatile Profile profile = Profile.GENERIC;
+    private volatile boolean takesOneTopNode;
+    private volatile boolean isClosed;
     private volatile String problem = "";
 
     /** Exchanges the hellos. */
@@ -45,31 +48,34 @@ public final class NetconfSession implements AutoCloseable {
         this.transport = transport;
         this.framing = new Framing(transport.in(), transport.out(), Math.min(replyBytesMax, BYTES_MAX));
         this.timeout = timeout;
-        String offered = XmlText.element("capability", "", BASE + "1.0")
-                + (offersBase11 ? XmlText.element("capability", "", BASE + "1.1") : "");
-        XmlElement hello = exchange(XmlText.element(
-                        "hello",
-                        XmlText.attribute("xmlns", XmlText.NETCONF),
-                        XmlText.element("capabilities", "", offered)))
-                .root();
-        this.capabilities = hello.all("capabilities", "capability").stream()
-                .map(one -> one.textAt().intern())
-                .toList();
-        this.id = hello.textAt("session-id");
-        this.isBase11 = offersBase11 && capabilities.contains(BASE + "1.1");
+        String text = exchange(Hello.xml(offersBase11));
+        try {
+            this.hello = Hello.of(XmlReader.read(text, ELEMENTS_MAX).root());
+        } catch (IOException e) {
+            throw fail(RpcException.cut(Replies.messages(text) + e.getMessage()));
+        }
+        this.isBase11 = offersBase11 && hello.hasBase("1.1");
         if (isBase11) {
             framing.useChunks();
-        } else if (!capabilities.contains(BASE + "1.0")) {
-            throw fail("the device's hello has no version of NETCONF that the server has offered");
+        } else if (!hello.hasBase("1.0")) {
+            throw fail(RpcException.cut(Replies.messages(text))
+                    + "the device's hello has no version of NETCONF that the server has offered");
         }
-        if (isNetconfd()) {
-            Uninterruptibles.sleepUninterruptibly(AFTER_HELLO);
-        }
+    }
+
+    /** Sets the device's habits, before the first operation. */
+    public void begin(Profile chosen) throws IOException {
+        profile = chosen;
+        profile = chosen.begin(this);
+    }
+
+    public Profile profile() {
+        return profile;
     }
 
     /** The device's number for this session. */
     public String id() {
-        return id;
+        return hello.sessionId();
     }
 
     public boolean isBase11() {
@@ -77,60 +83,87 @@ public final class NetconfSession implements AutoCloseable {
     }
 
     public List<String> capabilities() {
-        return capabilities;
+        return hello.capabilities();
     }
 
     /** Whether the device has a capability, such as {@code validate} in any version, or {@code validate:1.1}. */
     public boolean has(String capability) {
-        String start = "urn:ietf:params:netconf:capability:" + capability + (capability.contains(":") ? "" : ":");
-        return capabilities.stream().anyMatch(one -> one.startsWith(start));
+        return hello.has(capability);
     }
 
-    /** Whether the device runs netconfd, which has faults that need care. */
-    public boolean isNetconfd() {
-        return capabilities.stream().anyMatch(one -> one.contains("module=yuma"));
-    }
-
-    /** Sends an operation, and gives the {@code rpc-reply}. Warnings are no failure. */
+    /** Sends an operation, and gives the {@code rpc-reply} with all its pages. Warnings are no failure. */
     public XmlElement call(String operation) throws IOException, RpcException {
         turn.lock();
         try {
-            String number = Long.toString(++messages);
-            XmlReader.Message reply = exchange(XmlText.element(
-                    "rpc",
-                    XmlText.attribute("xmlns", XmlText.NETCONF) + XmlText.attribute("message-id", number),
-                    operation));
-            List<XmlElement> errors = reply.root().all("rpc-error").stream()
-                    .filter(error -> !error.textAt("error-severity").equals("warning"))
-                    .toList();
-            boolean isOurs = reply.id().equals(number) || (reply.id().isEmpty() && !errors.isEmpty());
-            if (!reply.root().name().equals("rpc-reply") || !isOurs) {
-                throw fail("the reply does not belong to the request");
+            framing.resetCount();
+            List<XmlElement> pages = new ArrayList<>();
+            long elements = 0;
+            for (Optional<String> next = Optional.of(operation); next.isPresent(); ) {
+                XmlReader.Message page = rpc(next.get(), ELEMENTS_MAX - elements);
+                pages.add(page.root());
+                next = profile.nextPage(page);
+                elements += next.isEmpty() ? 0 : page.root().everything().count();
+                if (pages.size() > PAGES_MAX) {
+                    throw fail("the reply is too large: more than " + PAGES_MAX + " pages");
+                }
             }
+            XmlElement reply = XmlElement.join(pages);
+            List<XmlElement> errors = Replies.errors(reply);
             if (!errors.isEmpty()) {
-                throw new RpcException(errors);
+                throw new RpcException(errors, dataOf(reply).orElse(null));
             }
-            return reply.root();
+            return reply;
         } finally {
             turn.unlock();
         }
     }
 
+    private XmlReader.Message rpc(String operation, long elementsMax) throws IOException, RpcException {
+        String text = profile.repair(operation, exchange(envelope(profile.request(operation))));
+        XmlReader.Message reply;
+        try {
+            reply = XmlReader.read(text, elementsMax);
+        } catch (MalformedXmlException e) {
+            throw RpcException.notUnderstood(Replies.messages(text) + e.getMessage());
+        } catch (IOException e) {
+            throw fail(String.valueOf(e.getMessage()));
+        }
+        String id = reply.attributes().getOrDefault("message-id", "");
+        boolean isOurs = id.equals(Long.toString(messages))
+                || (id.isEmpty() && !Replies.errors(reply.root()).isEmpty());
+        if (!reply.root().name().equals("rpc-reply") || !isOurs) {
+            throw fail("the reply does not belong to the request");
+        }
+        return reply;
+    }
+
+    private String envelope(String operation) {
+        return XmlText.element(
+                "rpc",
+                XmlText.attribute("xmlns", XmlText.NETCONF)
+                        + XmlText.attribute("message-id", Long.toString(++messages)),
+                operation);
+    }
+
     /** Sends an operation that is answered with {@code ok}, or with nothing but warnings. */
     public void run(String operation) throws IOException, RpcException {
         XmlElement reply = call(operation);
-        if (reply.all("ok").isEmpty() && reply.all("rpc-error").isEmpty()) {
-            throw fail("the reply has neither ok nor an error");
+        if (!Replies.isOk(reply)) {
+            throw RpcException.notUnderstood(Replies.words(reply));
         }
     }
 
     /** Sends an operation that is answered with {@code data}, and gives that. */
     public XmlElement data(String operation) throws IOException, RpcException {
-        List<XmlElement> data = call(operation).all("data");
-        if (data.size() != 1) {
-            throw fail("the reply has neither data nor an error");
-        }
-        return data.getFirst();
+        XmlElement reply = call(operation);
+        return dataOf(reply).orElseThrow(() -> RpcException.notUnderstood("no data, but " + Replies.outline(reply)));
+    }
+
+    private Optional<XmlElement> dataOf(XmlElement reply) {
+        return Optional.of(reply.all("data"))
+                .filter(parts -> !parts.isEmpty())
+                .map(XmlElement::join)
+                .map(profile::data);
     }
 
     /** Configuration and state, as far as a subtree filter selects them. */
@@ -138,17 +171,39 @@ public final class NetconfSession implements AutoCloseable {
         return data("<get>" + filter(subtree) + "</get>");
     }
 
-    /** A datastore, as far as a subtree filter selects it; without one, all of it. */
-    public XmlElement getConfig(String datastore, Optional<String> subtree) throws IOException, RpcException {
-        return data("<get-config><source><" + datastore + "/></source>"
-                + subtree.map(NetconfSession::filter).orElse("") + "</get-config>");
+    /**
+     * The running configuration. A device that refuses several nodes at the top of a filter is asked for each by itself.
+     *
+     * @param tops of a subtree filter; empty for everything
+     */
+    public XmlElement running(Optional<List<String>> tops) throws IOException, RpcException {
+        List<String> subtrees = tops.orElse(List.of());
+        if (subtrees.size() < 2 || !takesOneTopNode) {
+            try {
+                return getConfig(tops.isEmpty() ? "" : filter(String.join("", subtrees)));
+            } catch (RpcException e) {
+                if (subtrees.size() < 2 || e.isBusy()) {
+                    throw e;
+                }
+            }
+        }
+        List<XmlElement> parts = new ArrayList<>();
+        for (String subtree : subtrees) {
+            parts.add(getConfig(filter(subtree)));
+        }
+        takesOneTopNode = true;
+        return XmlElement.join(parts);
+    }
+
+    private XmlElement getConfig(String filter) throws IOException, RpcException {
+        return data("<get-config><source><running/></source>" + filter + "</get-config>");
     }
 
     private static String filter(String subtree) {
         return XmlText.element("filter", " type=\"subtree\"", subtree);
     }
 
-    private XmlReader.Message exchange(String xml) throws IOException {
+    private String exchange(String xml) throws IOException {
         var answered = new CompletableFuture<Boolean>();
         var _ = answered.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).exceptionally(_ -> {
             end("the device did not answer within " + timeout.toSeconds() + " s");
@@ -159,7 +214,7 @@ public final class NetconfSession implements AutoCloseable {
                 throw new IOException(problem());
             }
             framing.send(xml);
-            return XmlReader.read(framing.next(), ELEMENTS_MAX);
+            return XmlDecoder.decode(framing.next());
         } catch (IOException | IllegalStateException e) {
             throw fail(String.valueOf(e.getMessage()));
         } finally {
@@ -172,12 +227,12 @@ public final class NetconfSession implements AutoCloseable {
         return new IOException(problem);
     }
 
-    /** Closes it. The first reason stays. */
+    /** Drops the connection. The first reason stays. */
     public void end(String reason) {
         if (problem.isEmpty()) {
             problem = reason;
         }
-        close();
+        transport.closed().complete(true);
     }
 
     /** Why it has ended. */
@@ -186,7 +241,7 @@ public final class NetconfSession implements AutoCloseable {
     }
 
     public boolean isOpen() {
-        return !transport.closed().isDone();
+        return !isClosed && !transport.closed().isDone();
     }
 
     /** Waits for its end; false if it is still open. */
@@ -199,9 +254,31 @@ public final class NetconfSession implements AutoCloseable {
         }
     }
 
-    /** The device then releases the session's locks, and undoes its unconfirmed commit. */
+    /**
+     * Sends {@code close-session}, unless an operation is under way, and drops the connection. Does not block. The device then releases the
+     * session's locks, and undoes its unconfirmed commit.
+     */
     @Override
     public void close() {
+        if (isOpen()) {
+            isClosed = true;
+            var _ = transport.closed().completeOnTimeout(true, CLOSE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            Thread.startVirtualThread(this::sendClose);
+        }
+    }
+
+    private void sendClose() {
+        if (turn.tryLock()) {
+            try {
+                framing.resetCount();
+                framing.send(envelope("<close-session/>"));
+                framing.next();
+            } catch (IOException | IllegalStateException _) {
+                // The connection is dropped in any case.
+            } finally {
+                turn.unlock();
+            }
+        }
         transport.closed().complete(true);
     }
 }

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The device has answered with errors. The message has its messages and paths, and not the values of {@code error-info}, which may be
+ * The device has answered with errors, or with something that is not understood. The message has its messages and paths, and not the values of {@code error-info}, which may be
  * secret.
  */
 public final class RpcException extends Exception {
@@ -17,9 +18,19 @@ public final class RpcException extends Exception {
 
     private final String tag;
     private final String holder;
-    private final boolean isPartial;
+    private boolean isPartial;
 
-    RpcException(List<XmlElement> errors) {
+    private final transient @Nullable XmlElement data;
+
+    private RpcException(String message) {
+        super(message);
+        this.tag = "";
+        this.holder = "";
+        this.isPartial = true;
+        this.data = null;
+    }
+
+    RpcException(List<XmlElement> errors, @Nullable XmlElement data) {
         super(errors.stream()
                 .limit(ERRORS_MAX)
                 .map(RpcException::describe)
@@ -29,6 +40,23 @@ public final class RpcException extends Exception {
         this.holder = errors.getFirst().textAt("error-info", "session-id");
         this.isPartial = errors.stream()
                 .anyMatch(error -> error.textAt("error-tag").matches("rollback-failed|partial-operation"));
+        this.data = data;
+    }
+
+    /** A reply that says neither yes nor no, so the operation may have taken effect. */
+    public static RpcException notUnderstood(String words) {
+        return new RpcException("the device's reply is not understood: " + cut(words));
+    }
+
+    /** Marks it as {@linkplain #isPartial partial}, because earlier edits of the same change may have taken effect. */
+    public RpcException afterOtherEdits() {
+        isPartial = true;
+        return this;
+    }
+
+    /** The data that came with the errors. */
+    public Optional<XmlElement> data() {
+        return Optional.ofNullable(data);
     }
 
     private static String describe(XmlElement error) {
@@ -40,11 +68,13 @@ public final class RpcException extends Exception {
                         error.textAt("error-info", "bad-element"))
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", "));
-        return ((path.isEmpty() ? "" : path + ": ") + cut(error.textAt("error-message")) + " (" + cut(details) + ")")
+        return ((path.isEmpty() ? "" : path + ": ")
+                        + cut(error.textAt("error-message"))
+                        + (details.isEmpty() ? "" : " (" + cut(details) + ")"))
                 .strip();
     }
 
-    private static String cut(String text) {
+    static String cut(String text) {
         return text.codePointCount(0, text.length()) > TEXT_MAX
                 ? text.substring(0, text.offsetByCodePoints(0, TEXT_MAX)) + "..."
                 : text;
@@ -60,7 +90,7 @@ public final class RpcException extends Exception {
         return tag.equals("in-use") || tag.equals("lock-denied");
     }
 
-    /** Whether the device says that it has kept a part. */
+    /** Whether the device says that it has kept a part, or its reply is not understood. */
     public boolean isPartial() {
         return isPartial;
     }

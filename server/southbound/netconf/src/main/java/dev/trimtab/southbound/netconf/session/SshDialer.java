@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
 import dev.trimtab.connections.Credentials;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.NetconfSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,9 +17,14 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.apache.sshd.client.ClientBuilder;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.channel.ChannelSubsystem;
 import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
@@ -28,6 +35,7 @@ import org.apache.sshd.common.NamedResource;
 import org.apache.sshd.common.SshConstants;
 import org.apache.sshd.common.SshException;
 import org.apache.sshd.common.future.CancelOption;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 import org.apache.sshd.common.session.Session;
 import org.apache.sshd.common.session.SessionListener;
@@ -47,11 +55,12 @@ public final class SshDialer implements AutoCloseable {
     private static final long WINDOW_BYTES = 64 << 10;
 
     private final SshClient client = SshClient.setUpDefaultClient();
+    private final Set<CompletableFuture<Boolean>> open = ConcurrentHashMap.newKeySet();
 
-    /** The host keys that one connection accepts, and the key that the device presented. */
-    private record Contact(KnownHosts pinned, AtomicReference<@Nullable PublicKey> shown) {
-        Contact(KnownHosts pinned) {
-            this(pinned, new AtomicReference<>());
+    /** What one connection accepts, and the key that the device presented. */
+    private record Contact(KnownHosts pinned, boolean allowsSha1, AtomicReference<@Nullable PublicKey> shown) {
+        Contact(KnownHosts pinned, boolean allowsSha1) {
+            this(pinned, allowsSha1, new AtomicReference<>());
         }
 
         static Contact of(Session session) {
@@ -70,6 +79,9 @@ public final class SshDialer implements AutoCloseable {
             @Override
             public void sessionCreated(Session session) {
                 preferPinned(session);
+                if (Contact.of(session).allowsSha1()) {
+                    addSha1(session);
+                }
             }
         });
         CoreModuleProperties.NIO_WORKERS.set(client, 2);
@@ -91,9 +103,18 @@ public final class SshDialer implements AutoCloseable {
                 .toList());
     }
 
-    /** Asks a host for its key, and does not log in. */
+    @SuppressWarnings("deprecation") // only where the operator allows it, and as the last choice
+    private static void addSha1(Session session) {
+        session.setKeyExchangeFactories(Stream.concat(
+                        session.getKeyExchangeFactories().stream(),
+                        Stream.of(BuiltinDHFactories.dhg14, BuiltinDHFactories.dhgex)
+                                .map(ClientBuilder.DH2KEX))
+                .toList());
+    }
+
+    /** Asks a host for its key, and does not log in. So SHA-1 may be used: nothing secret is sent, and a person compares the key. */
     public HostKey hostKey(String address, int port, Duration timeout) throws IOException {
-        var contact = new Contact(new KnownHosts(List.of()));
+        var contact = new Contact(new KnownHosts(List.of()), true);
         connect("trimtab", address, port, timeout, contact).close(true);
         return HostKey.of(address, port, requireNonNull(contact.shown().get()));
     }
@@ -103,8 +124,11 @@ public final class SshDialer implements AutoCloseable {
      *
      * @throws dev.trimtab.connections.CredentialsException if a file is missing or wrong
      */
-    public Transport open(String address, int port, Credentials credentials, Duration timeout) throws IOException {
-        var contact = new Contact(KnownHosts.of(credentials, address, port));
+    public Transport open(String address, ConnectionSettings settings, Credentials credentials) throws IOException {
+        int port = settings.port();
+        Duration timeout = settings.connectTimeout();
+        NetconfSettings netconf = requireNonNull(settings.netconf());
+        var contact = new Contact(KnownHosts.of(credentials, address, port), netconf.allowsSha1());
         ClientSession session = connect(credentials.require("username").token(), address, port, timeout, contact);
         try {
             PublicKey shown = requireNonNull(contact.shown().get());
@@ -112,7 +136,7 @@ public final class SshDialer implements AutoCloseable {
                 throw notPinned(address, port, shown, contact.pinned(), credentials.name());
             }
             logIn(session, credentials, timeout);
-            return subsystem(session, timeout);
+            return subsystem(session, netconf.sshSubsystem(), timeout);
         } catch (IOException | RuntimeException e) {
             session.close(true);
             throw e;
@@ -151,7 +175,7 @@ public final class SshDialer implements AutoCloseable {
             session.close(true);
             throw new IOException(
                     isSsh
-                            ? "the SSH key exchange failed; the device may have only outdated algorithms"
+                            ? "the SSH key exchange failed; the device may have only outdated algorithms. The profile netconf-sha1, or the setting connection/netconf/sha1-key-exchange, allows SHA-1"
                             : "it does not answer in SSH");
         }
         return session;
@@ -167,6 +191,7 @@ public final class SshDialer implements AutoCloseable {
         }
         if (!password.isEmpty()) {
             session.addPasswordIdentity(password);
+            session.setUserInteraction(new PasswordPrompt(password));
         }
         try {
             session.auth().verify(timeout);
@@ -186,8 +211,8 @@ public final class SshDialer implements AutoCloseable {
         }
     }
 
-    private static Transport subsystem(ClientSession session, Duration timeout) throws IOException {
-        ChannelSubsystem channel = session.createSubsystemChannel("netconf");
+    private Transport subsystem(ClientSession session, String name, Duration timeout) throws IOException {
+        ChannelSubsystem channel = session.createSubsystemChannel(name);
         channel.setErr(OutputStream.nullOutputStream());
         try {
             channel.open().verify(timeout);
@@ -196,12 +221,21 @@ public final class SshDialer implements AutoCloseable {
         }
         var closed = new CompletableFuture<Boolean>();
         channel.addCloseFutureListener(_ -> closed.complete(true));
-        var _ = closed.thenRun(() -> Thread.startVirtualThread(() -> session.close(true)));
+        open.add(closed);
+        var _ = closed.thenRun(() -> {
+            open.remove(closed);
+            Thread.startVirtualThread(() -> session.close(true));
+        });
         return new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed);
     }
 
+    /** Gives sessions a moment to send {@code close-session}. */
     @Override
     public void close() {
+        CompletableFuture.allOf(open.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> true)
+                .completeOnTimeout(false, NetconfSession.CLOSE_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
         client.stop();
     }
 }

@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * An element of a reply.
  *
  * @param text empty if it has children
+ * @param isDamaged whether the text has U+FFFD in place of something that is no character of XML
  */
-public record XmlElement(String namespace, String name, String text, List<XmlElement> children, Scope scope) {
+public record XmlElement(
+        String namespace, String name, String text, boolean isDamaged, List<XmlElement> children, Scope scope) {
     /** The namespaces that an element declares, by their prefixes. */
     public record Scope(
             Map<String, String> declared, @Nullable Scope outer) {
@@ -33,5 +35,34 @@ public record XmlElement(String namespace, String name, String text, List<XmlEle
     /** The stripped text of the first of {@link #all}; empty if there is none. */
     public String textAt(String... names) {
         return all(names).stream().findFirst().map(one -> one.text.strip()).orElse("");
+    }
+
+    /** Itself and all its descendants, in the order of the document. */
+    public Stream<XmlElement> everything() {
+        return Stream.concat(Stream.of(this), children.stream().flatMap(XmlElement::everything));
+    }
+
+    /** The same with another namespace and other children. */
+    public XmlElement with(String otherNamespace, List<XmlElement> otherChildren) {
+        return new XmlElement(otherNamespace, name, text, isDamaged, otherChildren, scope);
+    }
+
+    /** The same, with damaged texts taken as they are. */
+    public XmlElement asShown() {
+        return new XmlElement(
+                namespace,
+                name,
+                text,
+                false,
+                children.stream().map(XmlElement::asShown).toList(),
+                scope);
+    }
+
+    /** The first of some elements, with the children of all. */
+    public static XmlElement join(List<XmlElement> parts) {
+        XmlElement first = parts.getFirst();
+        return first.with(
+                first.namespace,
+                parts.stream().flatMap(part -> part.children.stream()).toList());
     }
 }

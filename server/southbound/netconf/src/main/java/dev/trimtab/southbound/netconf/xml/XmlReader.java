@@ -1,11 +1,7 @@
 package dev.trimtab.southbound.netconf.xml;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.CharacterCodingException;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,16 +20,16 @@ public final class XmlReader {
     private final long elementsMax;
     private long elements;
 
-    /** A document; the ID is empty if its root has none. */
-    public record Message(XmlElement root, String id) {}
+    /** A document, with the attributes of its root by their local names. */
+    public record Message(XmlElement root, Map<String, String> attributes) {}
 
     private XmlReader(XMLStreamReader in, long elementsMax) {
         this.in = in;
         this.elementsMax = elementsMax;
     }
 
-    /** Reads to the end of the stream. The message of a failure says what is wrong. */
-    public static Message read(InputStream text, long elementsMax) throws IOException {
+    /** Reads what {@link XmlDecoder} gives. The message of a failure says what is wrong. */
+    public static Message read(String text, long elementsMax) throws IOException {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -42,19 +38,12 @@ public final class XmlReader {
             factory.setProperty("jdk.xml." + limit, "0");
         }
         try {
-            return new XmlReader(
-                            factory.createXMLStreamReader(new InputStreamReader(text, UTF_8.newDecoder())), elementsMax)
-                    .document();
+            return new XmlReader(factory.createXMLStreamReader(new StringReader(text)), elementsMax).document();
         } catch (XMLStreamException e) {
-            throw switch (e.getNestedException()) {
-                case CharacterCodingException _ -> new IOException("the reply is not UTF-8", e);
-                case IOException cause -> cause;
-                case null, default ->
-                    new IOException(
-                            "the reply is not well-formed XML: "
-                                    + String.valueOf(e.getMessage()).replace('\n', ' '),
-                            e);
-            };
+            throw new MalformedXmlException(
+                    "the reply is not well-formed XML: "
+                            + String.valueOf(e.getMessage()).replace('\n', ' '),
+                    e);
         }
     }
 
@@ -64,12 +53,15 @@ public final class XmlReader {
                 throw new IOException("the reply has a DTD");
             }
         }
-        String id = Objects.requireNonNullElse(in.getAttributeValue(null, "message-id"), "");
+        Map<String, String> attributes = new HashMap<>();
+        for (int i = 0; i < in.getAttributeCount(); i++) {
+            attributes.put(in.getAttributeLocalName(i), in.getAttributeValue(i));
+        }
         XmlElement root = element(new XmlElement.Scope(Map.of(), null), 1);
         while (in.hasNext()) {
             in.next();
         }
-        return new Message(root, id);
+        return new Message(root, Map.copyOf(attributes));
     }
 
     private XmlElement element(XmlElement.Scope outer, int depth) throws XMLStreamException, IOException {
@@ -91,10 +83,12 @@ public final class XmlReader {
                 text.append(in.getText());
             }
         }
+        String content = children.isEmpty() ? text.toString() : "";
         return new XmlElement(
                 name.getNamespaceURI(),
                 name.getLocalPart(),
-                children.isEmpty() ? text.toString() : "",
+                content.replace(XmlDecoder.DAMAGE, '\uFFFD'),
+                content.indexOf(XmlDecoder.DAMAGE) >= 0,
                 List.copyOf(children),
                 scope);
     }

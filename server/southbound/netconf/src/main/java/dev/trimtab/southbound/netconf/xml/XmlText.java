@@ -18,13 +18,16 @@ public final class XmlText {
 
     /** Whether XML 1.0 has all characters of a text. */
     public static boolean canCarry(String text) {
-        return text.codePoints()
-                .allMatch(c -> c == '\t'
-                        || c == '\n'
-                        || c == '\r'
-                        || (c >= ' ' && c < 0xD800)
-                        || (c >= 0xE000 && c <= 0xFFFD)
-                        || c > 0xFFFF);
+        return text.codePoints().allMatch(XmlText::isCharacter);
+    }
+
+    static boolean isCharacter(int c) {
+        return c == '\t'
+                || c == '\n'
+                || c == '\r'
+                || (c >= ' ' && c < 0xD800)
+                || (c >= 0xE000 && c <= 0xFFFD)
+                || (c > 0xFFFF && c <= Character.MAX_CODE_POINT);
     }
 
     /** An attribute, with a blank before it. */

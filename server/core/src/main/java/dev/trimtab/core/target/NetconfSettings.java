@@ -8,11 +8,16 @@ import java.util.function.Function;
 /**
  * The NETCONF capabilities that are used with a device. Each is used only if the device offers it, too.
  *
+ * @param profile a name of the system model's leaf {@code profile}
+ * @param allowsSha1 whether SSH may use a key exchange with SHA-1
  * @param offersBase11 whether the hello has base:1.1 beside base:1.0
  * @param usesRemove whether nodes are deleted with {@code remove}, and not with {@code delete}
  * @param stateInterval between two reads of the state that nobody has asked for
  */
-public record NetconfProfile(
+public record NetconfSettings(
+        String profile,
+        boolean allowsSha1,
+        String sshSubsystem,
         boolean offersBase11,
         boolean usesCandidate,
         boolean locks,
@@ -25,11 +30,14 @@ public record NetconfProfile(
         Duration stateInterval) {
 
     /** The profile with a name of the system model's leaf {@code profile}, and the single settings by the names of their leaves. */
-    public static NetconfProfile of(String name, Function<String, Optional<String>> setting) {
+    public static NetconfSettings of(String name, Function<String, Optional<String>> setting) {
         BiPredicate<String, Boolean> flag =
                 (leaf, usual) -> setting.apply(leaf).map(Boolean::parseBoolean).orElse(usual);
         boolean isFull = !name.equals("netconf-minimal");
-        return new NetconfProfile(
+        return new NetconfSettings(
+                name,
+                flag.test("sha1-key-exchange", name.equals("netconf-sha1")),
+                setting.apply("ssh-subsystem").orElse("netconf"),
                 flag.test("base-1-1", !name.equals("netconf-1.0")),
                 flag.test("candidate", isFull),
                 flag.test("lock", isFull),

@@ -1,0 +1,65 @@
+package dev.trimtab.southbound.netconf.profile;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.trimtab.southbound.netconf.data.EditStyle;
+import dev.trimtab.southbound.netconf.session.NetconfSession;
+import dev.trimtab.southbound.netconf.session.Profile;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The server of yuma123. Seen at version 2.13. */
+final class Netconfd implements Profile {
+    private static final Duration AFTER_HELLO = Duration.ofMillis(100);
+
+    @Override
+    public String name() {
+        return "netconfd";
+    }
+
+    @Override
+    public boolean isShownBy(String capability) {
+        return capability.contains("module=yuma");
+    }
+
+    /** It does not answer an RPC that it reads together with the hello, and NETCONF has no sign that a hello was read. */
+    @Override
+    public Profile begin(NetconfSession session) {
+        Uninterruptibles.sleepUninterruptibly(AFTER_HELLO);
+        return this;
+    }
+
+    /** It cannot undo a confirmed commit past the lock on running. */
+    @Override
+    public boolean locksBoth() {
+        return false;
+    }
+
+    /** After a validate, it answers a commit with ok and changes nothing. Its commit validates by itself. */
+    @Override
+    public boolean validatesBeforeCommit() {
+        return false;
+    }
+
+    /** Asking for this one corrupts its memory. */
+    @Override
+    public boolean givesSchema(String module) {
+        return !module.equals("ietf-netconf");
+    }
+
+    /** It creates a leaf that it is told to remove from a missing container, and ignores {@code insert} on an entry that it has. */
+    @Override
+    public EditStyle style(EditStyle usual) {
+        return new EditStyle(
+                usual.removal(), false, usual.move() == EditStyle.Move.INSERT ? EditStyle.Move.ONE_EDIT : usual.move());
+    }
+
+    @Override
+    public Optional<String> keyFault(String key) {
+        if (!key.equals(key.strip())) {
+            return Optional.of("netconfd strips blanks from a key, and would change another entry");
+        }
+        return key.contains("'") && key.contains("\"")
+                ? Optional.of("a key with both kinds of quotes crashes netconfd")
+                : Optional.empty();
+    }
+}

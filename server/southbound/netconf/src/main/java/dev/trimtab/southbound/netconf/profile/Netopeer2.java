@@ -1,0 +1,23 @@
+package dev.trimtab.southbound.netconf.profile;
+
+import dev.trimtab.southbound.netconf.session.Profile;
+
+/** The server of sysrepo. Seen at version 2.4.5. */
+final class Netopeer2 implements Profile {
+
+    @Override
+    public String name() {
+        return "netopeer2";
+    }
+
+    @Override
+    public boolean isShownBy(String capability) {
+        return capability.startsWith("urn:sysrepo:") || capability.startsWith("http://www.sysrepo.org/");
+    }
+
+    /** Until its deadline, others cannot lock. Then it undoes their edits. */
+    @Override
+    public boolean startsTimerAtRefusal() {
+        return true;
+    }
+}

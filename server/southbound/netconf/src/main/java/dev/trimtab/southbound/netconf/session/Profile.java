@@ -1,0 +1,99 @@
+package dev.trimtab.southbound.netconf.session;
+
+import dev.trimtab.southbound.netconf.data.EditStyle;
+import dev.trimtab.southbound.netconf.xml.XmlElement;
+import dev.trimtab.southbound.netconf.xml.XmlReader;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+
+/** The habits of a kind of device, as hooks for the session, the edit and the reply. The defaults are RFC 6241. Immutable. Source: ADR 116. */
+public interface Profile {
+    Profile GENERIC = () -> "netconf-generic";
+
+    /** Its value of the setting {@code profile}. */
+    String name();
+
+    /** Whether a capability in a hello shows such a device. */
+    default boolean isShownBy(String capability) {
+        return false;
+    }
+
+    // The session
+
+    /** Runs after the hellos, and gives the profile for the rest of the session. */
+    default Profile begin(NetconfSession session) throws IOException {
+        return this;
+    }
+
+    /** Whether running is locked too, while the candidate is. */
+    default boolean locksBoth() {
+        return true;
+    }
+
+    /** Whether a commit may follow a validate. */
+    default boolean validatesBeforeCommit() {
+        return true;
+    }
+
+    /** Why a confirmed commit cannot be cancelled safely; empty if it can. */
+    default Optional<String> unsafeCancel(NetconfSession session) {
+        return Optional.empty();
+    }
+
+    /** Whether a confirmed commit that is refused is known to start the timer. */
+    default boolean startsTimerAtRefusal() {
+        return false;
+    }
+
+    /** Makes the running configuration outlast a restart. */
+    default void save(NetconfSession session) throws IOException, RpcException {
+        if (session.has("startup")) {
+            session.run("<copy-config><target><startup/></target><source><running/></source></copy-config>");
+        }
+    }
+
+    /** Whether the device may be asked for the text of a module. */
+    default boolean givesSchema(String module) {
+        return true;
+    }
+
+    // The edit
+
+    /** Adapts the style that the capabilities and the settings allow. */
+    default EditStyle style(EditStyle usual) {
+        return usual;
+    }
+
+    /** Why an entry with this key must not be written; empty if it may. */
+    default Optional<String> keyFault(String key) {
+        return Optional.empty();
+    }
+
+    /** The names of the leaves that the device stores hashed or encrypted. */
+    default Set<String> hashedLeaves() {
+        return Set.of();
+    }
+
+    /** Rewrites an operation before it is sent. */
+    default String request(String operation) {
+        return operation;
+    }
+
+    // The reply
+
+    /** Rewrites the text of the reply to an operation before it is parsed. */
+    default String repair(String operation, String reply) {
+        return reply;
+    }
+
+    /** Rewrites the element {@code data} of a reply. */
+    default XmlElement data(XmlElement data) {
+        return data;
+    }
+
+    /** The operation that fetches the rest of a reply; empty if the reply is complete. */
+    default Optional<String> nextPage(XmlReader.Message reply) {
+        return Optional.empty();
+    }
+}
