@@ -13,8 +13,13 @@ import dev.trimtab.fixtures.netconf.Vendor;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.SubscribeRequest;
+import dev.trimtab.proto.gnmi.Subscription;
+import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.testing.Timeouts;
 import io.grpc.Metadata;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.net.URI;
@@ -244,6 +249,26 @@ class NetconfProfilesTest {
         await().untilAsserted(() -> assertThat(
                         target.send("GET", target.url("/health"), "").toString())
                 .doesNotContain("door"));
+    }
+
+    @Test
+    void subscriberHearsOfAListWithoutKeys() throws Exception {
+        start(Vendor.NETOPEER2, ",'netconf':{'state-interval':1}");
+        var stub = clients.stub(Timeouts.AWAIT);
+        var call = stub.getChannel().newCall(gNMIGrpc.getSubscribeMethod(), stub.getCallOptions());
+        var health = SubscriptionList.newBuilder()
+                .setPrefix(dev.trimtab.proto.gnmi.Path.newBuilder().setTarget(target.name()))
+                .addSubscription(
+                        Subscription.newBuilder().setPath(GnmiPaths.encode(dev.trimtab.model.Path.parse("/health"))));
+        var answers = ClientCalls.blockingServerStreamingCall(
+                call, SubscribeRequest.newBuilder().setSubscribe(health).build());
+        assertThat(answers.next().getSyncResponse()).isTrue();
+
+        for (String text : List.of("fan", "door")) {
+            device.report("<health><alarms><alarm><text>" + text + "</text></alarm></alarms></health>", "");
+            assertThat(answers.next().toString()).contains(text);
+        }
+        call.cancel("the test is over", null);
     }
 
     @Test
