@@ -130,7 +130,7 @@ class NetconfProfilesTest {
 
         JsonNode answer = target.send("PUT", target.url("/clock?confirm-within=600"), "{'zone':'UTC'}");
 
-        target.awaitWords("/api/v1/transactions/" + answer.path("transaction"), "no licence");
+        target.awaitWords(transaction(answer), "no licence");
         await().until(() -> device.ask(LOCK).equals(OK));
         assertThat(device.hasTimer()).isFalse();
         target.send(
@@ -233,6 +233,45 @@ class NetconfProfilesTest {
     }
 
     @Test
+    void valueThatCannotBeDecodedIsNamedAndNotWrittenAgain() throws Exception {
+        start(Vendor.STANDARD, "", Habit.UNDECLARED_LATIN_1);
+
+        JsonNode answer = target.send("PUT", target.url("/configuration"), "{'location':'Zürich','host-name':'a'}");
+
+        target.awaitWords(transaction(answer), "applied", "/configuration/location");
+        drift();
+        assertThat(device.operations()).containsOnlyOnce("edit-config");
+    }
+
+    @Test
+    void hashThatTheProfileKnowsIsNoDrift() throws Exception {
+        start(Vendor.IOS_XE, "", Habit.HASHES_PASSWORDS);
+
+        target.apply("PUT", "/configuration", "{'user':[{'name':'u','password':'$0$text'}]}");
+
+        assertThat(drift().findValuesAsText("path")).isEmpty();
+        assertThat(device.read("running", "//password"))
+                .singleElement()
+                .asString()
+                .startsWith("$6$");
+    }
+
+    @Test
+    void ourLeavesAreRemovedFromAnEntryThatTheDeviceHides() throws Exception {
+        start(Vendor.NETOPEER2, "");
+        device.hide("user");
+        target.awaitWords(
+                transaction(
+                        target.send("PUT", target.url("/configuration"), "{'user':[{'name':'u','class':'admin'}]}")),
+                "applied");
+
+        JsonNode answer = target.send("PUT", target.url("/configuration"), "{'host-name':'a'}");
+
+        target.awaitWords(transaction(answer), "may still be on the device");
+        assertThat(device.read("running", "//user/*")).containsExactly("u");
+    }
+
+    @Test
     void stateInAListWithoutKeysIsServed() throws Exception {
         start(Vendor.NETOPEER2, "");
         String fan = "<alarm><text>fan</text><cause><code>1</code></cause><cause><code>2</code></cause></alarm>";
@@ -308,9 +347,13 @@ class NetconfProfilesTest {
     /** Adds a user with a confirmed commit, and gives the commit's URL once its result has some words. */
     private String pending(String words) {
         JsonNode answer = target.apply("PUT", "/configuration?confirm-within=600", "{'user':[{'name':'new'}]}");
-        target.awaitWords("/api/v1/transactions/" + answer.path("transaction"), "applied", words);
+        target.awaitWords(transaction(answer), "applied", words);
         assertThat(device.read("running", "//user/name")).containsExactly("new");
         return "/api/v1/pending-commits/" + answer.at("/pending-commit/id").asText();
+    }
+
+    private static String transaction(JsonNode answer) {
+        return "/api/v1/transactions/" + answer.path("transaction");
     }
 
     private String testConnection() {

@@ -41,7 +41,8 @@ class TesttoolTest {
                 var clients = new Clients(server);
                 var relay = Relay.to(port)) {
             RouterTarget.addModel(clients);
-            RouterTarget target = RouterTarget.add(clients, credentials(clients, relay.port()), relay.port(), "");
+            RouterTarget target =
+                    RouterTarget.add(clients, credentials(clients, relay.port()), relay.port(), ",'drift':'report'");
 
             target.apply(
                     "PUT",
@@ -49,7 +50,9 @@ class TesttoolTest {
                     "{'configuration':{'host-name':'a','user':[{'name':'u','class':'c'},{'name':'v'}]},'clock':{'zone':'UTC'}}");
             relay.cut();
             target.apply(
-                    "PUT", "", "{'configuration':{'location':'<roof>','user':[{'name':'u'}]},'clock':{'zone':'CET'}}");
+                    "PUT",
+                    "",
+                    "{'configuration':{'location':'<roof>','user':[{'name':'u','uid':7}]},'clock':{'zone':'CET'}}");
 
             RouterTarget reader = RouterTarget.add(clients, credentials(clients, port), port, "");
             reader.awaitInSync();
@@ -62,6 +65,14 @@ class TesttoolTest {
                     "{'address':'127.0.0.1','port':%d,'credentials':'%s','implement':['router']}"
                             .formatted(port, reader.name()));
             assertThat(model.findValuesAsText("text")).anyMatch(text -> text.contains("container health"));
+
+            try (var wiper = RouterTarget.add(clients, credentials(clients, port), port, ",'exclusive':true")) {
+                wiper.apply("PUT", "/clock", "{'zone':'CET'}");
+            }
+            JsonNode removal = target.send("PUT", target.url("/configuration"), "{'location':'<roof>'}");
+            target.awaitWords("/api/v1/transactions/" + removal.path("transaction"), "applied");
+            assertThat(reader.send("GET", reader.entry() + "/import", "").toString())
+                    .doesNotContain("user");
         } finally {
             device.destroyForcibly().waitFor();
         }

@@ -112,9 +112,7 @@ final class Datastores {
                 session.run("<commit/>");
             }
             locks.setDirty(false);
-            if (EditPlan.inserts(edits.main())) {
-                requireOrder(codec, change);
-            }
+
             save();
         } catch (RpcException e) {
             boolean isAtomic = usesCandidate || session.has("rollback-on-error");
@@ -176,29 +174,13 @@ final class Datastores {
                 locks.takeIfAllowed(RUNNING); // others may have candidates of their own
             }
         }
-        EditPlan.Edits edits = edits(codec, plan);
+        SubtreeFilter filter = plan.filter().orElse(null);
+        EditPlan.Edits edits = plan.edits(filter == null ? null : session.running(filter.xml(codec)), style);
         if (usesCandidate && !edits.isEmpty()) {
             locks.setDirty(true);
             send(CANDIDATE, edits, "");
         }
         return edits;
-    }
-
-    private EditPlan.Edits edits(XmlData codec, EditPlan plan) throws IOException, RpcException {
-        SubtreeFilter filter = plan.filter().orElse(null);
-        return plan.edits(filter == null ? null : session.running(filter.xml(codec)), style);
-    }
-
-    private void requireOrder(XmlData codec, BackendChange change) throws IOException, BackendRefusedException {
-        try {
-            if (EditPlan.inserts(edits(codec, new EditPlan(codec, change)).main())) {
-                throw BackendRefusedException.partial(
-                        "the device has taken the change, but has not moved the entries of an ordered list; set connection/netconf/insert to false");
-            }
-        } catch (RpcException e) {
-            throw BackendRefusedException.partial(
-                    "the device has taken the change, but does not tell the order of its entries: " + e.getMessage());
-        }
     }
 
     /** @param test the test-option for running */

@@ -3,17 +3,16 @@ package dev.trimtab.southbound.netconf;
 import static dev.trimtab.southbound.netconf.ScriptedDevice.OK;
 import static dev.trimtab.southbound.netconf.ScriptedDevice.error;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.trimtab.core.log.Leadership;
 import dev.trimtab.core.target.NetconfSettings;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.netconf.session.NetconfSession;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,22 +54,26 @@ class DatastoresTest {
         assertThat(device.operations()).containsExactly("lock", "edit-config", "validate", "discard-changes", "unlock");
     }
 
-    @Test
-    void insertThatTheDeviceIgnoresIsNoSuccess() throws IOException {
-        String before = "<data><hop>a</hop><hop>b</hop></data>";
-        NetconfSession session = new ScriptedDevice("base:1.0", "capability:writable-running:1.0")
-                .answers(OK, before, OK, before, OK)
-                .answers(OK, before, OK, "<data><hop>b</hop><hop>a</hop></data>", OK)
-                .open();
+    @ParameterizedTest
+    @CsvSource({"data-missing, false", "access-denied, true"})
+    void removalFromAnEntryThatIsNotShownFailsUnlessTheEntryIsMissing(String tag, boolean isRefused) throws Exception {
+        var running = new ScriptedDevice("base:1.1", "capability:writable-running:1.0");
+        List<String> replies = List.of(OK, "<data/>", error(tag, ""), OK);
+        for (int i = 0; i < replies.size(); i++) {
+            String reply = "<rpc-reply message-id='" + (i + 1) + "'>" + replies.get(i) + "</rpc-reply>";
+            running.raw("\n#" + reply.length() + "\n" + reply + "\n##\n");
+        }
         var datastores = new Datastores(
-                session,
+                running.open(),
                 NetconfSettings.of("standard", _ -> Optional.empty()),
                 LEADER,
                 new LostSession.Earlier(List.of()));
-        BackendChange swap = EditsTest.update("/hop", "[\"b\",\"a\"]");
+        var delete = new BackendChange(1, List.of(Path.parse("/port[id=red]/speed")), List.of(), List.of());
 
-        assertThatThrownBy(() -> datastores.change(EditsTest.CODEC, swap, null)).hasMessageContaining("has not moved");
-        assertThatCode(() -> datastores.change(EditsTest.CODEC, swap, null)).doesNotThrowAnyException();
+        Throwable outcome = catchThrowable(() -> datastores.change(EditsTest.CODEC, delete, null));
+
+        assertThat(outcome != null).as("%s", outcome).isEqualTo(isRefused);
+        assertThat(running.operations()).containsExactly("lock", "get-config", "edit-config", "unlock");
     }
 
     @Test

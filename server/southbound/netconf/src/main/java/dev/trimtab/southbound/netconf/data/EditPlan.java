@@ -143,11 +143,6 @@ public final class EditPlan {
         return root;
     }
 
-    /** Whether edits move an entry with {@code insert}. */
-    public static boolean inserts(List<String> edits) {
-        return edits.stream().anyMatch(edit -> edit.contains(EditWriter.LAST));
-    }
-
     private static void delete(DataNode root, Path path) {
         DataNode parent = root.find(path.parent());
         if (path.isRoot()) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Writes the difference of two trees as edits, for the default operation {@code merge}. What the model does not know is never named. */
 record EditWriter(XmlData codec, EditStyle style) {
     private static final String OPERATION = XmlText.attribute("xmlns:nc", XmlText.NETCONF) + " nc:operation=";
-    static final String LAST =
+    private static final String LAST =
             OPERATION + "\"replace\"" + XmlText.attribute("xmlns:yang", XmlText.YANG) + " yang:insert=\"last\"";
 
     /** The content of one node in the edit that makes room for moves, and in the main one. */
