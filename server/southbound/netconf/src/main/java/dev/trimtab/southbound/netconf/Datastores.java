@@ -59,13 +59,13 @@ final class Datastores {
         EditStyle.Move inRunning = settings.usesInsert() ? EditStyle.Move.INSERT : EditStyle.Move.ONE_EDIT;
         this.style = profile.style(new EditStyle(
                 usesRemove ? EditStyle.Removal.REMOVE : EditStyle.Removal.DELETE,
-                usesRemove,
+                usesRemove ? EditStyle.Hidden.IN_SHOWN_ENTRIES : EditStyle.Hidden.NOWHERE,
                 usesCandidate ? EditStyle.Move.TWO_EDITS : inRunning));
     }
 
     Backend.Habits habits() {
         Set<String> hashed = profile.hashedLeaves();
-        return new Backend.Habits(style.removesHidden(), leaf -> hashed.contains(leaf.name()));
+        return new Backend.Habits(style.hidden() != EditStyle.Hidden.NOWHERE, leaf -> hashed.contains(leaf.name()));
     }
 
     /** Why a confirmed commit is not passed on; empty if it is. */

@@ -13,6 +13,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.netconf.profile.Profiles;
+import dev.trimtab.southbound.netconf.session.NetconfSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,8 +65,10 @@ class DatastoresTest {
             String reply = "<rpc-reply message-id='" + (i + 1) + "'>" + replies.get(i) + "</rpc-reply>";
             running.raw("\n#" + reply.length() + "\n" + reply + "\n##\n");
         }
+        NetconfSession session = running.open();
+        session.begin(Profiles.choose("netopeer2", List.of()));
         var datastores = new Datastores(
-                running.open(),
+                session,
                 NetconfSettings.of("standard", _ -> Optional.empty()),
                 LEADER,
                 new LostSession.Earlier(List.of()));

@@ -57,7 +57,9 @@ class EditsTest {
 
     private static List<String> edits(BackendChange change, String present) throws IOException {
         return new EditPlan(CODEC, change)
-                .edits(data(present), new EditStyle(EditStyle.Removal.REMOVE, true, EditStyle.Move.TWO_EDITS))
+                .edits(
+                        data(present),
+                        new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.EVERYWHERE, EditStyle.Move.TWO_EDITS))
                 .main();
     }
 
@@ -92,10 +94,20 @@ class EditsTest {
         var delete = new BackendChange(1, List.of(Path.parse("/port[id=red]/speed")), List.of(), List.of());
         var plan = new EditPlan(CODEC, delete);
 
-        assertThat(plan.edits(data(""), new EditStyle(EditStyle.Removal.REMOVE, true, EditStyle.Move.TWO_EDITS))
+        assertThat(plan.edits(
+                                data(""),
+                                new EditStyle(
+                                        EditStyle.Removal.REMOVE,
+                                        EditStyle.Hidden.EVERYWHERE,
+                                        EditStyle.Move.TWO_EDITS))
                         .unseen())
                 .containsExactly(PORT + "<speed xmlns:nc=\"" + XmlText.NETCONF + "\" nc:operation=\"remove\"/></port>");
-        assertThat(plan.edits(data(""), new EditStyle(EditStyle.Removal.DELETE, false, EditStyle.Move.TWO_EDITS))
+        assertThat(plan.edits(
+                                data(""),
+                                new EditStyle(
+                                        EditStyle.Removal.REMOVE,
+                                        EditStyle.Hidden.IN_SHOWN_ENTRIES,
+                                        EditStyle.Move.TWO_EDITS))
                         .isEmpty())
                 .isTrue();
     }

@@ -111,8 +111,10 @@ public final class EditPlan {
         updates.forEach(write -> after.merge(write.tree()));
         var writer = new EditWriter(codec, style);
         List<String> unseen = new ArrayList<>();
-        if (style.removesHidden()) {
-            assumePresent(before, after).forEach((anchor, tree) -> unseen.addAll(writer.between(tree, only(anchor))));
+        Map<Path, DataNode> inUnseen =
+                style.hidden() == EditStyle.Hidden.NOWHERE ? Map.of() : assumePresent(before, after);
+        if (style.hidden() == EditStyle.Hidden.EVERYWHERE) {
+            inUnseen.forEach((anchor, tree) -> unseen.addAll(writer.between(tree, only(anchor))));
         }
         return new Edits(writer.between(before, after), unseen);
     }

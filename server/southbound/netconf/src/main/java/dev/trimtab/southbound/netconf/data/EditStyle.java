@@ -3,9 +3,16 @@ package dev.trimtab.southbound.netconf.data;
 /**
  * How edits are written for a device.
  *
- * @param removesHidden whether a node is removed although a read does not show it
  */
-public record EditStyle(Removal removal, boolean removesHidden, Move move) {
+public record EditStyle(Removal removal, Hidden hidden, Move move) {
+    /** Where a node is removed although a read does not show it. */
+    public enum Hidden {
+        NOWHERE,
+        IN_SHOWN_ENTRIES,
+        /** Also in an entry that is not shown, with the default operation {@code none}. */
+        EVERYWHERE
+    }
+
     /** How a node is deleted. */
     public enum Removal {
         /** With the operation {@code remove}. A leaf has its value: some devices check the type even here. */

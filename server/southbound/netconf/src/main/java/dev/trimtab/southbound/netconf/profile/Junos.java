@@ -57,7 +57,7 @@ record Junos(boolean isNative) implements Profile {
     /** It has no {@code remove}, and a value in the deletion of a leaf is a syntax error. */
     @Override
     public EditStyle style(EditStyle usual) {
-        return new EditStyle(EditStyle.Removal.DELETE_EMPTY, false, usual.move());
+        return new EditStyle(EditStyle.Removal.DELETE_EMPTY, EditStyle.Hidden.NOWHERE, usual.move());
     }
 
     @Override

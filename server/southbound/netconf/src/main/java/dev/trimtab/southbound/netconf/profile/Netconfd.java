@@ -50,7 +50,9 @@ final class Netconfd implements Profile {
     @Override
     public EditStyle style(EditStyle usual) {
         return new EditStyle(
-                usual.removal(), false, usual.move() == EditStyle.Move.INSERT ? EditStyle.Move.ONE_EDIT : usual.move());
+                usual.removal(),
+                EditStyle.Hidden.NOWHERE,
+                usual.move() == EditStyle.Move.INSERT ? EditStyle.Move.ONE_EDIT : usual.move());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.netconf.profile;
 
+import dev.trimtab.southbound.netconf.data.EditStyle;
 import dev.trimtab.southbound.netconf.session.Profile;
 
 /** The server of sysrepo. Seen at version 2.4.5. */
@@ -19,5 +20,13 @@ final class Netopeer2 implements Profile {
     @Override
     public boolean startsTimerAtRefusal() {
         return true;
+    }
+
+    /** NACM may let an account write entries that it cannot read. For one that does not exist, the answer is {@code data-missing}. */
+    @Override
+    public EditStyle style(EditStyle usual) {
+        return usual.hidden() == EditStyle.Hidden.NOWHERE
+                ? usual
+                : new EditStyle(usual.removal(), EditStyle.Hidden.EVERYWHERE, usual.move());
     }
 }
