@@ -18,6 +18,10 @@
       <artifactId>trimtab-southbound</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-documents</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.sshd</groupId>
       <artifactId>sshd-osgi</artifactId>
     </dependency>

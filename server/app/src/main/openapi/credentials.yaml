@@ -88,7 +88,8 @@ paths:
                 port: {type: integer, minimum: 1, maximum: 65535, default: 830}
                 credentials: {type: string, maxLength: 63}
                 profile: {type: string, enum: [standard, netconf-1.0, netconf-minimal, netconf-sha1, netconf-generic, junos, ios-xe, ios-xr, sr-os, huawei, netopeer2, netconfd]}
-                implement: {type: array, items: {type: string}, description: 'Only these modules, with their imports and deviations. * stands for any characters.'}
+                implement: {type: array, items: {type: string}, description: 'Only these modules, with their imports, deviations and identities. * stands for any characters.'}
+                skip-missing: {type: boolean, default: false, description: A module in implement that the device lacks is only a warning.}
       responses:
         <<: *tried-out-responses
         '200':

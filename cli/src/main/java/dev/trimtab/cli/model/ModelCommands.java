@@ -28,6 +28,10 @@ public final class ModelCommands {
                 list -> list.prints(_ -> Call.of(ModelsApi.LIST_MODELS), ModelCommands::table));
         show(models.verb("show", "Shows one model: its modules, and how its code is."));
         models.verb(new ModelsAddCommand(models.terminal()));
+        ModelUpdate.declare(
+                models.verb(
+                        "update",
+                        "Adds a new version of a target's model with the modules that its NETCONF device has now, and previews the migration."));
         remove(models.verb("remove", "Removes a model that was added and that no target has."));
         models.verb(LocalCommands.compareModels());
     }

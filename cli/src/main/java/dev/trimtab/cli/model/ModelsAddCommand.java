@@ -11,6 +11,7 @@ import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
+import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.credentials.CredentialsApi;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +39,10 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Example: trimtab models add yang/ --name lamp --version 1.0.0 --implement lamp"})
 final class ModelsAddCommand implements Callable<Integer> {
     /** A model of a million nodes takes up to minutes. */
-    private static final Duration LOAD_MAX = Duration.ofMinutes(20);
+    static final Duration LOAD_MAX = Duration.ofMinutes(20);
+
+    private static final String LENIENT = "lenient";
+    private static final int WARNINGS_SHOWN = 20;
 
     @Mixin
     private final ServerOptions server;
@@ -74,7 +79,7 @@ final class ModelsAddCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "MODULE",
             description = {
-                "a module that the model implements, the others are there to import from;",
+                "a module that the model implements; only what these need is added;",
                 "'openconfig-*' stands for several; default: all"
             })
     private Set<String> implemented = Set.of();
@@ -99,6 +104,14 @@ final class ModelsAddCommand implements Callable<Integer> {
                 "typed-comparisons (. = false() compares the value)"
             })
     private Set<String> quirks = Set.of();
+
+    @Option(
+            names = "--lenient",
+            description = "leaves a faulty statement or module out, with a warning; the default with --from-device")
+    private boolean lenient;
+
+    @Option(names = "--strict", description = "refuses a model with faults; the default with files")
+    private boolean strict;
 
     @Option(names = "--jar", paramLabel = "NAME", description = "the model's code: a jar in the server's plugin folder")
     private @Nullable String jar;
@@ -131,30 +144,63 @@ final class ModelsAddCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        ObjectNode body = sources().put("title", title);
-        if (!preferred.isEmpty()) {
-            preferred.forEach(body.putArray("preferred-module")::add);
-        }
-        if (!quirks.isEmpty()) {
-            quirks.forEach(body.putArray("quirk")::add);
+        if (strict && (lenient || quirks.contains(LENIENT))) {
+            throw new WrongInputException("give one of --lenient and --strict");
         }
         if (jar != null && process != null) {
             throw new WrongInputException("give one of --jar and --process");
         }
+        ObjectNode sources = sources();
+        try (ApiClient api = server.connect()) {
+            Answer answer;
+            try {
+                answer = add(api, sources, lenient || (device != null && !strict));
+            } catch (RefusedException e) {
+                if (lenient
+                        || e.problem().violations().stream()
+                                .noneMatch(one -> one.message().contains("is fixed once"))) {
+                    throw e;
+                }
+                // A release before 0.5.0 may have added it with this very command.
+                answer = add(
+                        api,
+                        device == null ? new YangFiles(files, terminal::warn).wholeEntry(implemented) : sources,
+                        false);
+            }
+            warn(terminal, answer, name, version);
+            return options.dryRun()
+                    ? output.print(answer, "model " + name + " " + version + " loads; nothing was changed")
+                    : output.print(answer, options);
+        }
+    }
+
+    /** Prints the first warnings about a model that was added. */
+    static void warn(Terminal terminal, Answer added, String name, String version) {
+        List<String> warnings = ApiChangeDto.of(added.body()).warningsOrEmpty();
+        warnings.stream().limit(WARNINGS_SHOWN).map(Plain::of).forEach(terminal::warn);
+        if (warnings.size() > WARNINGS_SHOWN) {
+            terminal.warn(
+                    (warnings.size() - WARNINGS_SHOWN) + " more; 'models show " + name + " " + version + "' has all");
+        }
+    }
+
+    private Answer add(ApiClient api, ObjectNode sources, boolean isLenient) {
+        ObjectNode body = sources.put("title", title);
+        if (!preferred.isEmpty()) {
+            preferred.forEach(body.putArray("preferred-module")::add);
+        }
+        body.remove("quirk");
+        Stream.concat(quirks.stream(), isLenient ? Stream.of(LENIENT) : Stream.empty())
+                .distinct()
+                .forEach(quirk -> body.withArrayProperty("quirk").add(quirk));
         if (jar != null) {
             body.put("jar", jar);
         }
         if (process != null) {
             putProcess(process, body.putObject("process"));
         }
-        try (ApiClient api = server.connect()) {
-            var call = Call.of(ModelsApi.ADD_MODEL, name, version).rawBody(body).longerBy(LOAD_MAX);
-            Answer answer = api.send(options.apply(call.request()));
-            ApiChangeDto.of(answer.body()).warningsOrEmpty().forEach(terminal::warn);
-            return options.dryRun()
-                    ? output.print(answer, "model " + name + " " + version + " loads; nothing was changed")
-                    : output.print(answer, options);
-        }
+        var call = Call.of(ModelsApi.ADD_MODEL, name, version).rawBody(body).longerBy(LOAD_MAX);
+        return api.send(options.apply(call.request()));
     }
 
     private ObjectNode sources() throws IOException {
@@ -165,22 +211,27 @@ final class ModelsAddCommand implements Callable<Integer> {
             if (credentials != null || profile != null) {
                 throw new WrongInputException("--credentials and --profile need --from-device");
             }
-            return new YangFiles(files).entry(implemented);
+            return new YangFiles(files, terminal::warn).entry(implemented);
         }
         if (credentials == null) {
             throw new WrongInputException("--from-device needs --credentials");
         }
         DeviceAddress address = DeviceAddress.parse(device);
         var question = new DeviceModelRequestDto(
-                address.host(), address.port(), credentials, profile, List.copyOf(implemented));
+                address.host(), address.port(), credentials, profile, List.copyOf(implemented), null);
         try (ApiClient api = server.connect()) {
-            DeviceModelDto found = Call.of(CredentialsApi.FETCH_DEVICE_MODEL)
-                    .body(question)
-                    .longerBy(LOAD_MAX)
-                    .send(api);
-            found.warnings().forEach(warning -> terminal.warn(Plain.of(warning)));
-            return found.model() instanceof ObjectNode model ? model : Json.object();
+            return fetch(api, question, terminal);
         }
+    }
+
+    /** The entry of a model with a device's modules. */
+    static ObjectNode fetch(ApiClient api, DeviceModelRequestDto question, Terminal terminal) {
+        DeviceModelDto found = Call.of(CredentialsApi.FETCH_DEVICE_MODEL)
+                .body(question)
+                .longerBy(LOAD_MAX)
+                .send(api);
+        found.warnings().forEach(warning -> terminal.warn(Plain.of(warning)));
+        return found.model() instanceof ObjectNode model ? model : Json.object();
     }
 
     private void putProcess(String address, ObjectNode json) {

@@ -37,6 +37,10 @@ final class BackendState {
         int additions = answer.at("/state/drift/additions").asInt();
         fact(facts, "added by others", additions == 0 ? "" : additions + "; see 'drift " + target.name() + "'");
         state.moduleDifferenceOrEmpty().forEach(one -> fact(facts, "differs", one));
+        if (!state.moduleDifferenceOrEmpty().isEmpty()
+                && answer.findValuesAsText("protocol").contains("netconf")) {
+            fact(facts, "new modules", "'models update " + target.name() + " --version VERSION' fetches them");
+        }
         state.leftBehindOrEmpty().forEach(one -> fact(facts, "left behind", one));
         for (SystemStateDto system : state.systemOrEmpty()) {
             system.leftBehindOrEmpty().forEach(one -> fact(facts, "left behind", one + " at " + system.name()));

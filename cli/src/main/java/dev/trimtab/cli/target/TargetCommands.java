@@ -54,6 +54,14 @@ public final class TargetCommands {
         }
         return table.and()
                 .addEach("{} waits for its model to be loaded", list.loadingOrEmpty())
+                .addEach(
+                        "the backend of {} has other modules than its model; 'targets NAME' lists them",
+                        list.targets().stream()
+                                .filter(one -> !one.stateOr(new TargetStateDto())
+                                        .moduleDifferenceOrEmpty()
+                                        .isEmpty())
+                                .map(TargetDto::name)
+                                .toList())
                 .toList();
     }
 

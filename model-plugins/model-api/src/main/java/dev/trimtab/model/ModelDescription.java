@@ -65,6 +65,11 @@ public record ModelDescription(
         this(id, title, sources, Map.of(), Set.of());
     }
 
+    /** Whether it has {@link Quirk#LENIENT}. */
+    public boolean isLenient() {
+        return quirks.contains(Quirk.LENIENT);
+    }
+
     /** The same model with other sources. */
     public ModelDescription withSources(List<YangSource> others) {
         return new ModelDescription(id, title, others, features, xpathExtensions, preferredModules, quirks);

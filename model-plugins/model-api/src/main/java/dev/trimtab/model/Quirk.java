@@ -4,13 +4,16 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A habit of some vendors' modules that gives valid YANG another meaning than RFC 7950 does. None is on by itself. */
+/** A habit of some vendors' modules that departs from RFC 7950. None is on by itself. */
 public enum Quirk {
     /** In patterns, {@code ^} and {@code $} are anchors, as in POSIX. In YANG they are ordinary characters. */
     ANCHORED_PATTERNS,
 
     /** A boolean leaf is compared with {@code true()} or {@code false()} by its value. XPath only asks whether it exists. */
-    TYPED_COMPARISONS;
+    TYPED_COMPARISONS,
+
+    /** A faulty statement or module is left out with a warning. Otherwise it refuses the model. */
+    LENIENT;
 
     /** The name as files and messages write it: {@code anchored-patterns}. */
     public String text() {

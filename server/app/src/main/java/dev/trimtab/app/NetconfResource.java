@@ -71,7 +71,7 @@ final class NetconfResource {
         }
         ConnectionSettings settings =
                 allowed(call.principal(), body.address(), body.portOr(PORT), body.profile(), body.credentials());
-        return ask(settings, device -> device.model(wanted));
+        return ask(settings, device -> device.model(wanted, body.skipMissingOr(false)));
     }
 
     private <B> B body(Call<B> call) {

@@ -26,7 +26,7 @@ final class ModelsBench {
     private static final double GROWTH_MAX = 1.2;
     private static final double GROWTH_MOST = 1.5;
     private static final double BYTES_MAX = 200;
-    private static final double LOAD_MAX = 1.5;
+    private static final double LOAD_MAX = 1.0;
     private static final int LOADS = 4;
 
     private static final String CHECK = "models.check.";

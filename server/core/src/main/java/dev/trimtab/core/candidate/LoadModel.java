@@ -3,16 +3,19 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.engine.validation.Validator;
+import dev.trimtab.engine.yang.Fault;
 import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
 /** Loads a model, which takes up to seconds. */
 public record LoadModel(ModelDescription description, LoadChecks checks) implements Question<ServedModel> {
@@ -36,16 +39,29 @@ public record LoadModel(ModelDescription description, LoadChecks checks) impleme
     /** As {@link #answer}, on this thread. */
     public ServedModel load() {
         try {
-            return ServedModel.of(LoadedModel.load(description, checks));
+            return ServedModel.load(description, checks);
         } catch (ModelLoadException e) {
-            throw refused(String.valueOf(e.getMessage()));
+            throw refused(e.faults().size() == 1 ? List.of(String.valueOf(e.getMessage())) : reasons(e.faults()));
         } catch (StackOverflowError e) {
-            throw refused("model " + description.id() + " is nested too deeply");
+            throw refused(List.of("model " + description.id() + " is nested too deeply"));
         }
     }
 
-    private RuntimeException refused(String reason) {
-        var violation = new Violation(ModelCatalog.entry(description.id()), "model", null, reason, null);
-        return new Failure.Invalid(TargetId.SYSTEM, List.of(violation)).asException();
+    private List<String> reasons(List<Fault> faults) {
+        String all = "model " + description.id() + " cannot be loaded: it has " + faults.size() + " faults"
+                + (description.isLenient() ? "" : "; with the quirk 'lenient', what is faulty is left out");
+        return Stream.concat(Stream.of(all), faults.stream().map(Fault::toString))
+                .limit(Validator.VIOLATIONS_MAX)
+                .toList();
+    }
+
+    private RuntimeException refused(List<String> reasons) {
+        Path entry = ModelCatalog.entry(description.id());
+        return new Failure.Invalid(
+                        TargetId.SYSTEM,
+                        reasons.stream()
+                                .map(reason -> new Violation(entry, "model", null, reason, null))
+                                .toList())
+                .asException();
     }
 }

@@ -64,6 +64,30 @@ class AddedModelsTest {
     }
 
     @Test
+    void lenientModelHasItsValuesAndWarningsAfterARestart() {
+        String faulty = TEXT.replace("leaf watts", "grouping g { uses g; } leaf x { type nope; } leaf watts");
+        assertThat(violations(lamp("1.0.0", faulty)))
+                .extracting(Violation::message)
+                .hasSize(3)
+                .anyMatch(message -> message.contains("'lenient'"));
+        server.commit(
+                lamp("1.0.0", faulty),
+                update(TargetId.SYSTEM, "/system/models/model[name=lamp][version=1.0.0]/quirk", "[\"lenient\"]"),
+                target("hall", "1.0.0"));
+        server.commit(update(new TargetId("hall"), "/x", "\"a\""));
+        List<String> warnings = server.models().require(LAMP).warnings();
+
+        server.restart(TestModels.all(), TransactionSettings.DEFAULT);
+
+        assertThat(server.models().require(LAMP).warnings())
+                .isEqualTo(warnings)
+                .anyMatch(one -> one.endsWith("any text is taken"));
+        assertThat(server.commit(update(new TargetId("hall"), "/x", "\"a\"")).index())
+                .as("no change")
+                .isZero();
+    }
+
+    @Test
     void oneTransactionAddsAModelATargetAndItsConfiguration() {
         server.commit(lamp("1.0.0", TEXT), target("hall", "1.0.0"), update(new TargetId("hall"), "/watts", "40"));
 

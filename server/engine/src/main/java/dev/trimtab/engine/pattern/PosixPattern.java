@@ -18,13 +18,24 @@ public final class PosixPattern {
             "[:xdigit:]", "0-9a-fA-F");
 
     private final String posix;
+    private final boolean dollarIsAnchor;
     private final StringBuilder xsd = new StringBuilder();
     private int at;
     private int classDepth;
     private boolean isAtStartOfBranch = true;
     private boolean hasAnchor;
 
-    private PosixPattern(String posix) {
+    private boolean hasStartAnchor;
+    private boolean hasInnerDollar;
+
+    /** Where {@code $} stands within a branch and no {@code ^} begins one, each {@code $} is a character, as in {@code iana-crypt-hash}. */
+    private static PosixPattern of(String posix) {
+        var read = new PosixPattern(posix, true);
+        return read.hasInnerDollar && !read.hasStartAnchor ? new PosixPattern(posix, false) : read;
+    }
+
+    private PosixPattern(String posix, boolean dollarIsAnchor) {
+        this.dollarIsAnchor = dollarIsAnchor;
         this.posix = posix;
         while (at < posix.length()) {
             next();
@@ -33,12 +44,12 @@ public final class PosixPattern {
 
     /** Without the anchors at the start and end of each branch. Named classes and needless escapes are rewritten too. */
     public static String toXsd(String posix) {
-        return new PosixPattern(posix).xsd.toString();
+        return of(posix).xsd.toString();
     }
 
     /** Whether a branch begins with {@code ^} or ends with {@code $}. */
     public static boolean isAnchored(String pattern) {
-        return new PosixPattern(pattern).hasAnchor;
+        return of(pattern).hasAnchor;
     }
 
     private void next() {
@@ -49,10 +60,12 @@ public final class PosixPattern {
             escape(posix.charAt(at++));
         } else if (classDepth > 0) {
             inClass(c);
-        } else if ((c == '^' && wasAtStart) || (c == '$' && isAtEndOfBranch())) {
+        } else if ((c == '^' && wasAtStart) || (c == '$' && dollarIsAnchor && isAtEndOfBranch())) {
+            hasStartAnchor |= c == '^';
             hasAnchor = true;
         } else {
             xsd.append(c);
+            hasInnerDollar |= c == '$';
             classDepth = c == '[' ? 1 : 0;
             isAtStartOfBranch = c == '(' || c == '|';
             at += c == '(' && posix.startsWith("?:", at) ? 2 : 0;

@@ -29,7 +29,7 @@ import org.opendaylight.yangtools.yang.model.api.Module;
  * gives the types.
  */
 final class AnnotationSchema {
-    private static final String MODULE = "trimtab-annotations";
+    static final String MODULE = "trimtab-annotations";
     private static final String CONTAINER = "annotations";
     private static final String LIST = "below";
     private static final String METADATA = "ietf-yang-metadata";

@@ -1,8 +1,7 @@
 package dev.trimtab.engine.schema;
 
 import dev.trimtab.engine.type.ModuleNames;
-import dev.trimtab.model.ModelDescription;
-import dev.trimtab.model.YangSource;
+import dev.trimtab.engine.yang.ParsedSchema;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,41 +13,24 @@ import org.opendaylight.yangtools.yang.common.QNameModule;
 import org.opendaylight.yangtools.yang.common.Revision;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 import org.opendaylight.yangtools.yang.model.api.Module;
-import org.opendaylight.yangtools.yang.model.api.source.SourceIdentifier;
 
 /** Which modules of a parsed model are implemented and what they are called. */
 final class ImplementedModules implements ModuleNames {
     private final Map<QNameModule, String> names = new HashMap<>();
-    private final Set<QNameModule> implemented = new HashSet<>();
+    private final Set<QNameModule> implemented;
     private final List<ModuleInfo> infos;
 
-    private ImplementedModules(EffectiveModelContext schema, List<SourceIdentifier> implementedSources) {
-        for (Module module : schema.getModules()) {
-            names.put(module.getQNameModule(), module.getName());
-            if (implementedSources.stream().anyMatch(source -> isSourceOf(source, module))) {
-                implemented.add(module.getQNameModule());
-            }
-        }
+    ImplementedModules(ParsedSchema parsed) {
+        EffectiveModelContext schema = parsed.schema();
+        implemented = new HashSet<>(parsed.implemented());
+        schema.getModules().forEach(module -> names.put(module.getQNameModule(), module.getName()));
+        implemented.removeIf(
+                module -> AnnotationSchema.MODULE.equals(names.get(module))); // ours, and no part of the model
         infos = schema.getModules().stream()
                 .filter(module -> contains(module.getQNameModule()))
                 .map(ImplementedModules::info)
                 .sorted(Comparator.comparing(ModuleInfo::name))
                 .toList();
-    }
-
-    static ImplementedModules of(ModelDescription description, EffectiveModelContext schema) {
-        return new ImplementedModules(
-                schema,
-                description.sources().stream()
-                        .filter(YangSource::implemented)
-                        .map(source -> SourceIdentifier.ofYangFileName(source.fileName()))
-                        .toList());
-    }
-
-    private static boolean isSourceOf(SourceIdentifier source, Module module) {
-        Revision revision = source.revision();
-        return source.name().getLocalName().equals(module.getName())
-                && (revision == null || revision.equals(module.getQNameModule().revision()));
     }
 
     private static ModuleInfo info(Module module) {

@@ -1,6 +1,7 @@
 package dev.trimtab.engine.schema;
 
 import dev.trimtab.engine.yang.LoadChecks;
+import dev.trimtab.engine.yang.Omissions;
 import dev.trimtab.engine.yang.ParsedSchema;
 import dev.trimtab.engine.yang.SchemaParser;
 import dev.trimtab.model.ModelDescription;
@@ -39,16 +40,19 @@ public final class LoadedModel {
     private final SchemaNode root;
     private final List<String> warnings;
 
-    private LoadedModel(ModelDescription description, ParsedSchema parsed) {
+    private LoadedModel(ModelDescription description, ParsedSchema parsed, Omissions omissions) {
         this.description = description;
         this.schema = parsed.schema();
 
         this.treeSchema = UncountedSchema.of(schema);
-        var implemented = ImplementedModules.of(description, schema);
+        var implemented = new ImplementedModules(parsed);
         this.modules = implemented.infos();
-        var builder = new SchemaBuilder(parsed, implemented, plainNames(description, modules));
+        var builder = new SchemaBuilder(
+                parsed, implemented, plainNames(description, modules), omissions, description.isLenient());
         this.root = builder.build();
-        this.warnings = Stream.concat(parsed.warnings().stream(), builder.warnings().stream())
+        this.warnings = Stream.of(
+                        parsed.warnings(), builder.warnings().stream().sorted().toList(), omissions.warnings())
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -76,7 +80,15 @@ public final class LoadedModel {
 
     /** As {@link #load(ModelDescription)}, with other checks. */
     public static LoadedModel load(ModelDescription description, LoadChecks checks) {
-        return new LoadedModel(description, YangParsing.parse(completed(description), checks));
+        var omissions = new Omissions();
+        LoadedModel model = load(description, checks, omissions);
+        ModelLoadException.refuseFaults(description, omissions);
+        return model;
+    }
+
+    /** Loads what has no faults, and leaves it to the caller to refuse the model for the others. */
+    public static LoadedModel load(ModelDescription description, LoadChecks checks, Omissions omissions) {
+        return new LoadedModel(description, YangParsing.parse(completed(description), checks, omissions), omissions);
     }
 
     /** The schema nodes of a model that is known to load, without loading it. */
@@ -88,7 +100,7 @@ public final class LoadedModel {
         return OwnExtensions.addTo(AnnotationSchema.prepare(IetfTypes.addTo(description)));
     }
 
-    /** What the modules probably do not mean as it is read, one sentence each. */
+    /** What the modules probably do not mean as it is read, and what was left out; one sentence each. */
     public List<String> warnings() {
         return warnings;
     }

@@ -1,6 +1,9 @@
 package dev.trimtab.engine.schema;
 
 import dev.trimtab.engine.yang.Fault;
+import dev.trimtab.engine.yang.FaultyYangException;
+import dev.trimtab.engine.yang.Omissions;
+import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +20,16 @@ public final class ModelLoadException extends RuntimeException {
         this.faults = List.of(Fault.ofModel(message));
     }
 
-    ModelLoadException(Fault fault, Throwable cause) {
-        super(fault.toString(), cause);
-        this.faults = List.of(fault);
+    ModelLoadException(ModelId model, List<Fault> faults, @Nullable Throwable cause) {
+        super("model " + model + " cannot be loaded: " + FaultyYangException.message(faults), cause);
+        this.faults = List.copyOf(faults);
     }
 
-    ModelLoadException(ModelId model, List<Fault> faults, Throwable cause) {
-        super("model " + model + " cannot be loaded: " + cause.getMessage(), cause);
-        this.faults = List.copyOf(faults);
+    /** Refuses a model that has faults, unless it is lenient. */
+    public static void refuseFaults(ModelDescription model, Omissions omissions) {
+        if (!model.isLenient() && !omissions.faults().isEmpty()) {
+            throw new ModelLoadException(model.id(), omissions.faults(), null);
+        }
     }
 
     /** Everything that was found wrong, one or more; each with its place as far as it has one. */

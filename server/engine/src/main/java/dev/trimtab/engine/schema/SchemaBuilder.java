@@ -7,6 +7,8 @@ import static java.util.stream.Collectors.toList;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.yang.Effective;
+import dev.trimtab.engine.yang.Fault;
+import dev.trimtab.engine.yang.Omissions;
 import dev.trimtab.engine.yang.ParsedSchema;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ import org.opendaylight.yangtools.yang.model.api.SchemaContext;
 import org.opendaylight.yangtools.yang.model.api.TypedDataSchemaNode;
 import org.opendaylight.yangtools.yang.model.api.UserOrderedAware;
 import org.opendaylight.yangtools.yang.model.api.meta.EffectiveStatement;
+import org.opendaylight.yangtools.yang.model.ri.type.BaseTypes;
 import org.opendaylight.yangtools.yang.model.util.SchemaInferenceStack;
 
 /** Builds the tree of {@link SchemaNode} of a parsed model: implemented data nodes only, choices looked through. */
@@ -46,9 +49,18 @@ final class SchemaBuilder {
     private final LeafTypes types;
     private final PlainNames plainNames;
     private final boolean inAction;
+    private final Omissions omissions;
+    private final boolean isLenient;
     private final List<String> warnings = new ArrayList<>();
 
-    SchemaBuilder(ParsedSchema parsed, ImplementedModules modules, PlainNames plainNames) {
+    SchemaBuilder(
+            ParsedSchema parsed,
+            ImplementedModules modules,
+            PlainNames plainNames,
+            Omissions omissions,
+            boolean isLenient) {
+        this.omissions = omissions;
+        this.isLenient = isLenient;
         this.plainNames = plainNames;
         this.schema = parsed.schema();
         this.modules = modules;
@@ -65,6 +77,8 @@ final class SchemaBuilder {
         this.place = outer.place.copy();
         this.types = outer.types;
         this.inAction = true;
+        this.omissions = outer.omissions;
+        this.isLenient = outer.isLenient;
     }
 
     /** The actions that were left out, one sentence each. */
@@ -194,12 +208,9 @@ final class SchemaBuilder {
         LeafType type = null;
         List<Object> defaults = List.of();
         if (node instanceof TypedDataSchemaNode leaf) {
-            try {
-                type = types.of(leaf, place);
-                defaults = types.defaults(leaf, type, parent);
-            } catch (InvalidValueException | IllegalArgumentException | IllegalStateException e) {
-                throw unusable(leaf, parent.path().child(pathName), e);
-            }
+            Path path = parent.path().child(pathName);
+            type = type(leaf, path);
+            defaults = defaults(leaf, type, parent, path);
         }
         return new SchemaFacts(
                 node.getQName(),
@@ -235,12 +246,32 @@ final class SchemaBuilder {
                         || found.choices.stream().anyMatch(SecretMark::isOn));
     }
 
-    /** A leafref that leads nowhere, or a default that does not fit the type: yangtools' parser lets both pass. */
-    private static ModelLoadException unusable(TypedDataSchemaNode leaf, Path path, RuntimeException e) {
-        String what = e instanceof InvalidValueException
-                ? "has a default that does not fit its type: " + e.getMessage()
-                : LeafrefFaults.reason(leaf.getType(), e);
-        return new ModelLoadException(Effective.fault(statement(leaf), "at " + path + " " + what), e);
+    /** yangtools' parser lets a leafref pass that leads nowhere. */
+    private LeafType type(TypedDataSchemaNode leaf, Path path) {
+        try {
+            return types.of(leaf, place);
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            omit(leaf, path, LeafrefFaults.reason(leaf.getType(), e), "any text is taken");
+            return types.of(BaseTypes.stringType(), leaf.getQName().getModule());
+        }
+    }
+
+    /** yangtools' parser does not compare a default with its type. */
+    private List<Object> defaults(TypedDataSchemaNode leaf, LeafType type, SchemaNode parent, Path path) {
+        try {
+            return types.defaults(leaf, type, parent);
+        } catch (InvalidValueException | IllegalArgumentException | IllegalStateException e) {
+            omit(leaf, path, "has a default that does not fit its type: " + e.getMessage(), "it has no default");
+            return List.of();
+        }
+    }
+
+    private void omit(TypedDataSchemaNode leaf, Path path, String reason, String outcome) {
+        Fault fault = Effective.fault(statement(leaf), "at " + path + " " + reason);
+        if (inAction && !isLenient) {
+            throw new ModelLoadException(fault.toString(), null);
+        }
+        omissions.addOnce(Effective.fault(statement(leaf), outcome).toString(), fault, outcome);
     }
 
     private static EffectiveStatement<?, ?> statement(TypedDataSchemaNode leaf) {

@@ -1,11 +1,15 @@
 package dev.trimtab.engine.schema;
 
 import dev.trimtab.engine.expression.BoundExpressionFactory;
+import dev.trimtab.engine.yang.Fault;
 import dev.trimtab.engine.yang.FaultyYangException;
 import dev.trimtab.engine.yang.LoadChecks;
+import dev.trimtab.engine.yang.Omissions;
 import dev.trimtab.engine.yang.ParsedSchema;
 import dev.trimtab.engine.yang.SchemaParser;
 import dev.trimtab.model.ModelDescription;
+import java.util.List;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.parser.api.YangParserFactory;
 import org.opendaylight.yangtools.yang.parser.impl.DefaultYangParserFactory;
 
@@ -21,11 +25,17 @@ final class YangParsing {
         return new DefaultYangParserFactory(new BoundExpressionFactory());
     }
 
-    static ParsedSchema parse(ModelDescription description, LoadChecks checks) {
+    static ParsedSchema parse(ModelDescription description, LoadChecks checks, Omissions omissions) {
         try {
-            return PARSER.parse(description, checks);
+            return PARSER.parse(description, checks, omissions);
         } catch (FaultyYangException e) {
-            throw new ModelLoadException(description.id(), e.faults(), e);
+            List<Fault> earlier = description.isLenient() ? List.of() : omissions.faults();
+            throw new ModelLoadException(
+                    description.id(),
+                    Stream.concat(earlier.stream(), e.faults().stream())
+                            .distinct()
+                            .toList(),
+                    e);
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.trimtab.engine.xpath.XSchema;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -45,7 +46,7 @@ final class ChoiceRules {
     private static Rule mandatory(XSchema parent, ChoiceSchema choice, XPathCompiler compiler) {
         List<XSchema> members = outermostMembers(parent, choice);
         List<XPath> conditions = choice.whens().stream()
-                .map(when -> condition(parent, when, compiler))
+                .flatMap(when -> condition(parent, when, compiler).stream())
                 .toList();
         String cases = choice.cases().stream()
                 .map(each -> each.caseName().getLocalName())
@@ -63,9 +64,13 @@ final class ChoiceRules {
         return (stored == null || stored.isEmpty()) && context.casesAreSelected(choice.outer());
     }
 
-    private static XPath condition(XSchema parent, When when, XPathCompiler compiler) {
+    private static Optional<XPath> condition(XSchema parent, When when, XPathCompiler compiler) {
         return Compiling.of(
-                parent, "when", when.text(), () -> compiler.compile(when.expression(), when.module(), parent));
+                compiler,
+                parent,
+                "when",
+                when.text(),
+                () -> compiler.compile(when.expression(), when.module(), parent));
     }
 
     private static List<XSchema> outermostMembers(XSchema parent, ChoiceSchema choice) {

@@ -32,10 +32,15 @@ final class MustRules {
         String message = must.getErrorMessage().orElse("'" + text + "' is not true");
         String appTag = must.getErrorAppTag().orElse(APP_TAG);
         XPath condition = Compiling.of(
-                node,
-                "must",
-                text,
-                () -> compiler.compile(must.getXpath(), node.name().getModule(), node));
+                        compiler,
+                        node,
+                        "must",
+                        text,
+                        () -> compiler.compile(must.getXpath(), node.name().getModule(), node))
+                .orElse(null);
+        if (condition == null) {
+            return Optional.empty();
+        }
         Rule.Check broken = (context, report) -> report.add(context, "must", message, appTag);
         Optional<CountedUniqueness> unique = CountedUniqueness.of(node, ((BoundExpression) must.getXpath()).root());
         if (unique.isPresent()) {

@@ -3,6 +3,7 @@ package dev.trimtab.engine.validation;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.ModelLoadException;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.engine.xpath.XPathCompiler;
@@ -53,6 +54,7 @@ public final class ParameterRules {
                     .filter(node -> node.canBeImplicit() && node.node().config() && !node.isWithin(own))
                     .forEach(node -> WhenRules.of(node, xpaths));
         }
+        ModelLoadException.refuseFaults(model.description(), xpaths.omissions());
     }
 
     /**

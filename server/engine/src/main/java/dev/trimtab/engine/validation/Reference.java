@@ -8,6 +8,7 @@ import dev.trimtab.engine.xpath.XPathCompiler;
 import dev.trimtab.engine.xpath.XSchema;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
@@ -38,9 +39,13 @@ record Reference(
     }
 
     /** A new instance of the target breaks no leafref; one that goes concerns those that have its value. */
-    static Reference leafref(XSchema node, LeafrefTypeDefinition type, XPathCompiler compiler) {
+    static Optional<Reference> leafref(XSchema node, LeafrefTypeDefinition type, XPathCompiler compiler) {
         String path = type.getPathStatement().getOriginalString();
-        XPath target = Compiling.of(node, "path", path, () -> compiler.leafref(node, type));
+        return Compiling.of(compiler, node, "path", path, () -> compiler.leafref(node, type))
+                .map(target -> leafref(node, path, target, compiler));
+    }
+
+    private static Reference leafref(XSchema node, String path, XPath target, XPathCompiler compiler) {
         Set<Place> places = target.dependencies().places();
         UnaryOperator<String> wrong = text -> "refers to '" + path + "', where '" + text + "' does not exist";
         List<Place> leaves =

@@ -49,7 +49,7 @@ final class ReferenceRules {
 
     private void collect(LeafType type, TypeEffectiveStatement<?> statement) {
         if (type.definition() instanceof LeafrefTypeDefinition leafref && leafref.requireInstance()) {
-            references.add(Reference.leafref(node, leafref, compiler));
+            Reference.leafref(node, leafref, compiler).ifPresentOrElse(references::add, () -> values.add(type));
         } else if (type.definition() instanceof InstanceIdentifierTypeDefinition
                 && requireInstance.isRequired(statement)) {
             references.add(Reference.identifier(node, type, compiler));

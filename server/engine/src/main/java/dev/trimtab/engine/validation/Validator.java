@@ -12,6 +12,7 @@ import dev.trimtab.engine.xpath.XPathCompiler;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.engine.xpath.XSchemaBuilder;
 import dev.trimtab.engine.xpath.XTree;
+import dev.trimtab.engine.yang.Omissions;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.Collection;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -61,10 +63,23 @@ public final class Validator {
      * @throws ModelLoadException for an expression that cannot be compiled, naming module, node, expression and reason
      */
     public static Validator compile(LoadedModel model) {
+        var omissions = new Omissions();
+        Validator validator = compile(model, omissions);
+        ModelLoadException.refuseFaults(model.description(), omissions);
+        return validator;
+    }
+
+    /** Without the constraints that cannot be compiled. */
+    static Validator compile(LoadedModel model, Omissions omissions) {
         XSchema schema = XSchemaBuilder.build(model.root(), model.schema());
-        var xpaths = new XPathCompiler(model);
+        var xpaths = new XPathCompiler(model, omissions);
         RuleIndex index = RuleCompiler.compile(schema, model.schema(), xpaths);
-        return new Validator(model, schema, index, xpaths.warnings());
+        return new Validator(
+                model,
+                schema,
+                index,
+                Stream.concat(xpaths.warnings().stream(), omissions.warnings().stream())
+                        .toList());
     }
 
     /** What the model's expressions probably do not mean as they are read. */
@@ -209,7 +224,8 @@ public final class Validator {
         return pool != null && pool.canAllocate();
     }
 
-    @Nullable Pool pool(SchemaNode leaf) {
+    @Nullable
+    Pool pool(SchemaNode leaf) {
         return index.pool(leaf);
     }
 

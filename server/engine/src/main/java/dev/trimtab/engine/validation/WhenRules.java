@@ -17,9 +17,11 @@ final class WhenRules {
         List<Rule> rules = new ArrayList<>();
         List<Condition> conditions = new ArrayList<>();
         for (When when : node.whens()) {
-            XPath condition = Compiling.of(node, "when", when.text(), () -> compiler.when(when, node));
-            conditions.add(condition::holds);
-            rules.add(rule(node, when, condition));
+            Compiling.of(compiler, node, "when", when.text(), () -> compiler.when(when, node))
+                    .ifPresent(condition -> {
+                        conditions.add(condition::holds);
+                        rules.add(rule(node, when, condition));
+                    });
         }
         node.setConditions(conditions);
         return rules;

@@ -3,6 +3,7 @@ package dev.trimtab.engine.xpath;
 import dev.trimtab.engine.expression.BoundExpression;
 import dev.trimtab.engine.expression.Expression;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.yang.Omissions;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.Quirk;
 import java.util.List;
@@ -20,12 +21,23 @@ public final class XPathCompiler {
     private final ExprCompiler exprs;
     private final TypedComparisons booleans;
     private final EffectiveModelContext model;
+    private final Omissions omissions;
 
     public XPathCompiler(LoadedModel loaded) {
+        this(loaded, new Omissions());
+    }
+
+    public XPathCompiler(LoadedModel loaded, Omissions omissions) {
+        this.omissions = omissions;
         ModelDescription description = loaded.description();
         this.model = loaded.schema();
         this.booleans = new TypedComparisons(description.quirks().contains(Quirk.TYPED_COMPARISONS));
         this.exprs = new ExprCompiler(new Identities(model), new Extensions(description.xpathExtensions()), booleans);
+    }
+
+    /** Where callers note the expressions that they go on without. */
+    public Omissions omissions() {
+        return omissions;
     }
 
     /** What the expressions that were compiled probably do not mean as they are read. */
@@ -115,7 +127,13 @@ public final class XPathCompiler {
     }
 
     private void conditions(Place place, Reads reads) {
-        place.schema().whens().forEach(when -> compile(when, place, reads));
+        for (When when : place.schema().whens()) {
+            try {
+                compile(when, place, reads);
+            } catch (UnsupportedXPathException _) {
+                // It is reported with the rules of its own node, and never evaluated.
+            }
+        }
     }
 
     private Expr compile(When when, Place place, Reads reads) {

@@ -1,10 +1,11 @@
 package dev.trimtab.engine.yang;
 
+import static dev.trimtab.engine.yang.Statements.with;
+
 import com.google.common.collect.ImmutableList;
 import dev.trimtab.engine.yang.Source.Reference;
 import java.util.Set;
-import org.opendaylight.yangtools.yang.ir.IRArgument;
-import org.opendaylight.yangtools.yang.ir.IRKeyword;
+import java.util.TreeSet;
 import org.opendaylight.yangtools.yang.ir.IRStatement;
 
 /**
@@ -29,18 +30,28 @@ final class ActiveStatements {
             "uses");
 
     private final Sources sources;
+    private final Definitions definitions;
 
-    ActiveStatements(Sources sources) {
+    private final Set<Node> mandatoryAllowed;
+
+    /** @param mandatoryAllowed augments that get a {@code when} that always holds, with which yangtools takes their mandatory nodes */
+    ActiveStatements(Sources sources, Set<Node> mandatoryAllowed) {
+        this.mandatoryAllowed = mandatoryAllowed;
         this.sources = sources;
+        this.definitions = new Definitions(sources);
     }
 
     IRStatement of(Source source) {
         boolean implemented = sources.isImplemented(source);
-        IRStatement root = source.root();
+        IRStatement root = withSiblings(source);
         return with(
                 root,
                 root.statements().stream()
                         .filter(statement -> implemented || !isInactive(statement))
+                        .map(statement ->
+                                mandatoryAllowed.contains(Node.root(source).child(statement))
+                                        ? plus(statement, "when", "true()")
+                                        : statement)
                         .map(statement -> Statements.is(statement, "import") ? pinned(statement) : statement)
                         .map(statement -> mountPrefix(source).isEmpty() ? statement : withoutMounts(statement, source))
                         .collect(ImmutableList.toImmutableList()));
@@ -78,22 +89,43 @@ final class ActiveStatements {
             return statement;
         }
         String revision = sources.imported(reference).orElseThrow().revision();
-        IRStatement date = IRStatement.of(
-                IRKeyword.Unqualified.of("revision-date"),
-                IRArgument.singleQuoted(revision),
-                statement.startLine(),
-                statement.startColumn(),
-                ImmutableList.of());
+        // yangtools takes the newest by itself, and a module of version 1 must not import one of 1.1 by revision.
+        boolean isNewest = sources.modules(reference.name()).stream()
+                .allMatch(one -> one.revision().compareTo(revision) <= 0);
+        return isNewest ? statement : plus(statement, "revision-date", revision);
+    }
+
+    private static IRStatement plus(IRStatement statement, String keyword, String argument) {
         return with(
                 statement,
                 ImmutableList.<IRStatement>builder()
                         .addAll(statement.statements())
-                        .add(date)
+                        .add(Statements.at(statement, keyword, argument))
                         .build());
     }
 
-    private static IRStatement with(IRStatement statement, ImmutableList<IRStatement> children) {
-        return IRStatement.of(
-                statement.keyword(), statement.argument(), statement.startLine(), statement.startColumn(), children);
+    /** In YANG 1.1 a submodule sees all that its module includes (RFC 7950 section 5.1). yangtools shows it only what it includes itself. */
+    private IRStatement withSiblings(Source source) {
+        if (source.isModule() || !source.version11()) {
+            return source.root();
+        }
+        Set<String> siblings = new TreeSet<>();
+        Node.root(source).walk(node -> {
+            Node definition = node.is("uses") || node.is("type")
+                    ? definitions.find(node, node.is("uses") ? "grouping" : "typedef", node.argument())
+                    : null;
+            if (definition != null
+                    && !definition.source().isModule()
+                    && definition.source().moduleName().equals(source.moduleName())) {
+                siblings.add(definition.source().name());
+            }
+        });
+        siblings.remove(source.name());
+        source.includes().forEach(include -> siblings.remove(include.name()));
+        IRStatement root = source.root();
+        for (String sibling : siblings) {
+            root = plus(root, "include", sibling);
+        }
+        return root;
     }
 }

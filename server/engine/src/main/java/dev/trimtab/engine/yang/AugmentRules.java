@@ -13,12 +13,15 @@ final class AugmentRules {
     private final TargetNodes targets;
     private final List<Fault> faults = new ArrayList<>();
 
-    private AugmentRules(Sources sources, EffectiveModelContext schema) {
+    private final Omissions omissions;
+
+    private AugmentRules(Sources sources, EffectiveModelContext schema, Omissions omissions) {
+        this.omissions = omissions;
         this.targets = new TargetNodes(sources, schema);
     }
 
-    static List<Fault> check(Sources sources, EffectiveModelContext schema) {
-        var rules = new AugmentRules(sources, schema);
+    static List<Fault> check(Sources sources, EffectiveModelContext schema, Omissions omissions) {
+        var rules = new AugmentRules(sources, schema, omissions);
         sources.all().stream()
                 .filter(sources::isImplemented)
                 .forEach(source ->
@@ -33,7 +36,7 @@ final class AugmentRules {
     private void checkTarget(Source source, IRStatement augment, SchemaTreeEffectiveStatement<?> target) {
         String keyword = target.statementDefinition().getStatementName().getLocalName();
         if (!(target instanceof SchemaTreeAwareEffectiveStatement)) {
-            faults.add(source.fault(augment, "adds nodes to a " + keyword));
+            omissions.add(source.fault(augment, "adds nodes to a " + keyword), "it is left out");
         } else if (!(target instanceof ChoiceEffectiveStatement)) {
             Statements.children(augment, "case")
                     .map(inCase -> source.fault(inCase, "is added to a " + keyword + "; cases are for choices"))

@@ -25,7 +25,8 @@ final class Definitions {
     }
 
     /** The {@code keyword} that {@code name}, with or without a prefix, means at {@code from}; null if there is none. */
-    @Nullable Node find(Node from, String keyword, String name) {
+    @Nullable
+    Node find(Node from, String keyword, String name) {
         int colon = name.indexOf(':');
         String prefix = name.substring(0, Math.max(0, colon));
         String local = name.substring(colon + 1);
@@ -42,6 +43,18 @@ final class Definitions {
             }
         }
         return atTop(visible(from.source()), keyword, local);
+    }
+
+    /** Whether any part of the module that the name's prefix stands for defines it at its top. */
+    boolean isInModule(Source from, String keyword, String name) {
+        int colon = name.indexOf(':');
+        return find(Node.root(from), keyword, name) != null
+                || (from.moduleOf(name.substring(0, Math.max(0, colon)))
+                                .filter(from.moduleName()::equals)
+                                .isPresent()
+                        && sources.modules(from.moduleName()).stream()
+                                .anyMatch(module ->
+                                        atTop(wholeModule(module), keyword, name.substring(colon + 1)) != null));
     }
 
     private Optional<Source> imported(Source source, String prefix) {

@@ -80,6 +80,6 @@ final class DeviationRules {
     /** The node as its module has it, before deviations. */
     private Optional<IRStatement> written(EffectiveStatement<?, ?> node) {
         Fault place = Effective.fault(node, "");
-        return sources.ofFile(place.file()).map(source -> source.at(place.line(), place.column()));
+        return sources.ofFile(place.file()).flatMap(source -> source.at(place)).map(Node::statement);
     }
 }

@@ -11,8 +11,8 @@ import org.opendaylight.yangtools.yang.model.api.stmt.FeatureSet;
 final class EnabledFeatures {
     private EnabledFeatures() {}
 
-    /** @throws FaultyYangException for a module or feature that is not there */
-    static FeatureSet of(Map<String, Set<String>> features, Sources sources) {
+    /** @param omissions gets the modules and features that are not there */
+    static FeatureSet of(Map<String, Set<String>> features, Sources sources, Omissions omissions) {
         List<Fault> faults = new ArrayList<>();
         FeatureSet.Builder enabled = FeatureSet.builder();
         features.forEach((name, ofModule) -> {
@@ -24,9 +24,7 @@ final class EnabledFeatures {
             }
             modules.forEach(module -> enabled.addModuleFeatures(module.qnameModule(), ofModule));
         });
-        if (!faults.isEmpty()) {
-            throw new FaultyYangException(faults);
-        }
+        faults.forEach(fault -> omissions.add(fault, "that has no effect"));
         return enabled.build();
     }
 

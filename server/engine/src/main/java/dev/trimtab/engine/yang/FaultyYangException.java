@@ -26,7 +26,14 @@ public final class FaultyYangException extends RuntimeException {
         this.faults = List.copyOf(faults);
     }
 
-    private static String message(List<Fault> faults) {
+    static void throwIfAny(List<Fault> faults) {
+        if (!faults.isEmpty()) {
+            throw new FaultyYangException(faults);
+        }
+    }
+
+    /** The first ones in one sentence. */
+    public static String message(List<Fault> faults) {
         String told =
                 faults.stream().limit(FAULTS_TOLD_MAX).map(Fault::toString).collect(Collectors.joining("; "));
         int left = faults.size() - FAULTS_TOLD_MAX;

@@ -2,13 +2,13 @@ package dev.trimtab.engine.yang;
 
 import dev.trimtab.engine.yang.Source.Reference;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** What sources say of each other: names, revisions, imports and includes (RFC 7950 sections 5.1, 5.6.5, 7.1 and 7.2). */
 final class Linkage {
@@ -17,20 +17,32 @@ final class Linkage {
     private final Sources sources;
     private final List<Fault> faults = new ArrayList<>();
 
-    private Linkage(Sources sources) {
+    private final Omissions omissions;
+    private final List<Fault> twice = new ArrayList<>();
+
+    private Linkage(Sources sources, Omissions omissions) {
+        this.omissions = omissions;
         this.sources = sources;
     }
 
-    static List<Fault> check(Sources sources) {
-        var linkage = new Linkage(sources);
+    /** @throws FaultyYangException if a module is there twice, and it is not plain which one is meant */
+    static List<Fault> check(Sources sources, Omissions omissions) {
+        var linkage = new Linkage(sources, omissions);
         sources.all().forEach(linkage::checkName);
         linkage.checkUnique();
+        FaultyYangException.throwIfAny(linkage.twice);
         sources.all().forEach(linkage::checkReferences);
         if (linkage.faults.isEmpty()) {
-            linkage.checkCycles("imports", Source::imports, sources::imported);
-            linkage.checkCycles("includes", Source::includes, sources::included);
+            linkage.faults.addAll(linkage.cycles("imports", Source::imports, sources::imported));
+            linkage.cycles("includes", Linkage::includesOfVersion1, sources::included)
+                    .forEach(fault -> omissions.add(fault, Omissions.KEPT));
         }
         return linkage.faults;
+    }
+
+    /** Submodules of YANG 1.1 may include each other (RFC 7950 section 7.1.6). */
+    private static List<Reference> includesOfVersion1(Source source) {
+        return source.version11() ? List.of() : source.includes();
     }
 
     private void checkName(Source source) {
@@ -38,10 +50,13 @@ final class Linkage {
         int at = base.indexOf('@');
         String name = at < 0 ? base : base.substring(0, at);
         if (!name.equals(source.name())) {
-            faults.add(source.fault(source.root(), "is in a file that is named after '" + name + "'"));
+            omissions.add(
+                    source.fault(source.root(), "is in a file that is named after '" + name + "'"), Omissions.KEPT);
         } else if (at >= 0 && !base.substring(at + 1).equals(source.revision())) {
             String newest = source.revision().isEmpty() ? "no revision" : "revision " + source.revision();
-            faults.add(source.fault(source.root(), "has " + newest + ", and its file's name says another"));
+            omissions.add(
+                    source.fault(source.root(), "has " + newest + ", and its file's name says another"),
+                    Omissions.KEPT);
         }
     }
 
@@ -49,22 +64,34 @@ final class Linkage {
         Map<String, Source> revisions = new HashMap<>();
         Map<String, Source> implemented = new HashMap<>();
         Map<String, Source> namespaces = new HashMap<>();
-        for (Source source : sources.all()) {
-            checkFirst(source, revisions.putIfAbsent(source.name() + "@" + source.revision(), source), "is already in");
-            if (source.isModule() && source.implemented()) {
-                checkFirst(source, implemented.putIfAbsent(source.name(), source), "is already implemented by");
+        var preferred =
+                Comparator.comparing((Source one) -> !one.implemented()).thenComparing(one -> !isNamedRightly(one));
+        for (Source source : sources.all().stream().sorted(preferred).toList()) {
+            Source same = revisions.putIfAbsent(source.name() + "@" + source.revision(), source);
+            Source rival =
+                    source.isModule() && source.implemented() ? implemented.putIfAbsent(source.name(), source) : null;
+            if (same != null) {
+                second(source, same, "is already in", true);
+            } else if (rival != null) {
+                second(source, rival, "is already implemented by", !isNamedRightly(source));
             }
             Source other = source.isModule() ? namespaces.putIfAbsent(source.namespace(), source) : null;
             if (other != null && !other.name().equals(source.name())) {
-                checkFirst(source, other, "has the namespace of");
+                faults.add(source.fault(source.root(), "has the namespace of " + other.file()));
             }
         }
     }
 
-    private void checkFirst(Source source, @Nullable Source other, String what) {
-        if (other != null) {
-            faults.add(source.fault(source.root(), what + " " + other.file()));
-        }
+    /** Of two revisions, a person has to choose. So also where the one that would go may mark other secrets. */
+    private void second(Source source, Source first, String what, boolean isCopy) {
+        boolean canGo = isCopy
+                && (source.text().text().equals(first.text().text())
+                        || !SecretRules.hasMarkWithin(Node.root(source), new Definitions(sources)));
+        (canGo ? faults : twice).add(source.fault(source.root(), what + " " + first.file()));
+    }
+
+    private static boolean isNamedRightly(Source source) {
+        return source.file().startsWith(source.name() + "@") || source.file().equals(source.name() + ".yang");
     }
 
     private void checkReferences(Source source) {
@@ -127,11 +154,12 @@ final class Linkage {
         return source.version11() ? "1.1" : "1";
     }
 
-    private void checkCycles(
+    private List<Fault> cycles(
             String what, Function<Source, List<Reference>> references, Function<Reference, Optional<Source>> target) {
         Function<Source, List<Source>> next = source -> references.apply(source).stream()
                 .map(reference -> target.apply(reference).orElseThrow())
                 .toList();
+        List<Fault> found = new ArrayList<>();
         for (List<Source> cycle : Cycles.among(sources.all(), next)) {
             Source first = cycle.getFirst();
             Source last = cycle.getLast();
@@ -139,8 +167,9 @@ final class Linkage {
                     .filter(reference -> target.apply(reference).orElseThrow().equals(first))
                     .findFirst()
                     .orElseThrow();
-            faults.add(last.fault(closing.statement(), "closes a cycle of " + what + ": " + way(cycle)));
+            found.add(last.fault(closing.statement(), "closes a cycle of " + what + ": " + way(cycle)));
         }
+        return found;
     }
 
     private static String way(List<Source> cycle) {

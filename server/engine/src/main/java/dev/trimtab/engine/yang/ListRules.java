@@ -29,11 +29,11 @@ final class ListRules {
         this.config = config;
     }
 
-    static List<Fault> check(ListEffectiveStatement list, boolean config, boolean version1) {
+    static List<Fault> check(ListEffectiveStatement list, boolean config, boolean version1, Omissions omissions) {
         var rules = new ListRules(list, config);
         Optional<KeyEffectiveStatement> key = list.findFirstEffectiveSubstatement(KeyEffectiveStatement.class);
         if (key.isPresent()) {
-            rules.checkKey(key.get(), version1);
+            rules.checkKey(key.get(), version1, omissions);
         } else if (config) {
             rules.faults.add(Effective.fault(list, "is configuration and has no key"));
         }
@@ -41,7 +41,7 @@ final class ListRules {
         return rules.faults;
     }
 
-    private void checkKey(KeyEffectiveStatement key, boolean version1) {
+    private void checkKey(KeyEffectiveStatement key, boolean version1, Omissions omissions) {
         for (QName name : key.argument()) {
             LeafEffectiveStatement leaf =
                     list.findSchemaTreeNode(LeafEffectiveStatement.class, name).orElse(null);
@@ -52,7 +52,9 @@ final class ListRules {
             } else if (version1
                     && leaf instanceof LeafSchemaNode node
                     && node.getType() instanceof EmptyTypeDefinition) {
-                faults.add(Effective.fault(leaf, "is a key of type empty, which YANG version 1 does not have"));
+                omissions.add(
+                        Effective.fault(leaf, "is a key of type empty, which YANG version 1 does not have"),
+                        Omissions.KEPT);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.trimtab.engine.yang;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.opendaylight.yangtools.yang.common.QNameModule;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 
 /**
@@ -11,4 +12,7 @@ import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
  * @param literalPatterns for each pattern that lost its POSIX anchors, the patterns as they are written
  */
 public record ParsedSchema(
-        EffectiveModelContext schema, Map<String, Set<String>> literalPatterns, List<String> warnings) {}
+        EffectiveModelContext schema,
+        Set<QNameModule> implemented,
+        Map<String, Set<String>> literalPatterns,
+        List<String> warnings) {}

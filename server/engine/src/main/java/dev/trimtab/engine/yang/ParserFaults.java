@@ -7,7 +7,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.ir.IRStatement;
 import org.opendaylight.yangtools.yang.model.api.meta.StatementSourceException;
 import org.opendaylight.yangtools.yang.model.api.source.SourceIdentifier;
 import org.opendaylight.yangtools.yang.parser.spi.meta.ReactorException;
@@ -83,9 +82,11 @@ final class ParserFaults {
     }
 
     private Fault fault(String file, int line, int column, String reason) {
-        IRStatement statement =
-                sources.ofFile(file).map(source -> source.at(line, column)).orElse(null);
-        String title = statement == null ? "" : "'" + Statements.title(statement) + "': ";
+        var place = new Fault(file, line, column, reason);
+        String title = sources.ofFile(file)
+                .flatMap(source -> source.at(place))
+                .map(node -> node.title() + ": ")
+                .orElse("");
         return new Fault(file, line, column, title + reason);
     }
 

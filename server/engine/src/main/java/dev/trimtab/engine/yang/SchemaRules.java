@@ -19,10 +19,14 @@ import org.opendaylight.yangtools.yang.model.api.stmt.YangVersionEffectiveStatem
 final class SchemaRules {
     private final List<Fault> faults = new ArrayList<>();
 
-    private SchemaRules() {}
+    private final Omissions omissions;
 
-    static List<Fault> check(EffectiveModelContext schema) {
-        var rules = new SchemaRules();
+    private SchemaRules(Omissions omissions) {
+        this.omissions = omissions;
+    }
+
+    static List<Fault> check(EffectiveModelContext schema, Omissions omissions) {
+        var rules = new SchemaRules(omissions);
         for (ModuleEffectiveStatement module : schema.getModuleStatements().values()) {
             boolean version1 = module.findFirstEffectiveSubstatementArgument(YangVersionEffectiveStatement.class)
                             .orElse(YangVersion.VERSION_1)
@@ -35,7 +39,7 @@ final class SchemaRules {
     private void check(EffectiveStatement<?, ?> statement, boolean config, boolean version1) {
         boolean ownConfig = config && Effective.config(statement);
         switch (statement) {
-            case ListEffectiveStatement list -> add(ListRules.check(list, ownConfig, version1));
+            case ListEffectiveStatement list -> add(ListRules.check(list, ownConfig, version1, omissions));
             case LeafEffectiveStatement leaf -> add(DefaultRules.check(leaf));
             case LeafListEffectiveStatement leafList -> add(DefaultRules.check(leafList, ownConfig));
             case ChoiceEffectiveStatement choice -> add(DefaultRules.check(choice));

@@ -1,5 +1,8 @@
 package dev.trimtab.engine.yang;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -7,6 +10,8 @@ import java.util.Set;
 final class SecretRules {
     private static final Set<String> PLACES =
             Set.of("leaf", "leaf-list", "container", "list", "choice", "case", "anydata", "anyxml");
+
+    private static final Set<String> MARKS = Set.of("secret", "write-only", "default-deny-all");
 
     private SecretRules() {}
 
@@ -22,6 +27,28 @@ final class SecretRules {
                 && !place.equals("leaf-list")) {
             faults.add(node.fault("has no effect here; put it into a leaf or leaf-list"));
         }
+    }
+
+    /** Whether the statement has the name of a mark. Its prefix may lead nowhere, so it is not looked at. */
+    static boolean mayBeMark(Node node) {
+        var keyword = node.statement().keyword();
+        return keyword.prefix() != null && MARKS.contains(keyword.identifier());
+    }
+
+    /** Whether there may be a mark in the statement, or in a grouping that it uses. */
+    static boolean hasMarkWithin(Node statement, Definitions definitions) {
+        Set<Node> seen = new HashSet<>();
+        Deque<Node> pending = new ArrayDeque<>(List.of(statement));
+        while (!pending.isEmpty()) {
+            pending.pop().walk(node -> {
+                Node grouping =
+                        seen.add(node) && node.is("uses") ? definitions.find(node, "grouping", node.argument()) : null;
+                if (grouping != null) {
+                    pending.push(grouping);
+                }
+            });
+        }
+        return seen.stream().anyMatch(SecretRules::mayBeMark);
     }
 
     private static boolean isMark(Node node, String name) {

@@ -2,7 +2,7 @@ package dev.trimtab.engine.yang;
 
 import dev.trimtab.model.YangSource;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 import org.opendaylight.yangtools.yang.common.QNameModule;
 import org.opendaylight.yangtools.yang.ir.IRStatement;
 
@@ -70,6 +70,16 @@ record Source(
         return Statements.argument(belongsTo == null ? root : belongsTo, "prefix");
     }
 
+    /** The name of the module that a prefix stands for; no prefix is the own one. */
+    Optional<String> moduleOf(String prefix) {
+        return prefix.isEmpty() || prefix.equals(prefix())
+                ? Optional.of(moduleName())
+                : imports.stream()
+                        .filter(one -> one.prefix().equals(prefix))
+                        .map(Reference::name)
+                        .findFirst();
+    }
+
     /** Empty for a submodule. */
     String namespace() {
         return Statements.argument(root, "namespace");
@@ -88,22 +98,26 @@ record Source(
         return new Fault(file(), at.startLine(), at.startColumn() + 1, "'" + Statements.title(at) + "' " + reason);
     }
 
-    /** The statement that begins at a place that a fault names; null if there is none. */
-    @Nullable IRStatement at(int line, int column) {
-        return at(root, line, column);
+    /** The statement that begins at a place that a fault names. */
+    Optional<Node> at(Fault fault) {
+        Node node = Node.root(this);
+        while (compare(node.statement(), fault) != 0) {
+            List<? extends IRStatement> children = node.statement().statements();
+            int index = children.size() - 1;
+            while (index >= 0 && compare(children.get(index), fault) > 0) {
+                index--;
+            }
+            if (index < 0) {
+                return Optional.empty();
+            }
+            node = node.child(children.get(index));
+        }
+        return Optional.of(node);
     }
 
-    private static @Nullable IRStatement at(IRStatement statement, int line, int column) {
-        if (statement.startLine() == line && statement.startColumn() + 1 == column) {
-            return statement;
-        }
-        for (IRStatement child : statement.statements()) {
-            IRStatement found = at(child, line, column);
-            if (found != null) {
-                return found;
-            }
-        }
-        return null;
+    private static int compare(IRStatement statement, Fault fault) {
+        int lines = Integer.compare(statement.startLine(), fault.line());
+        return lines != 0 ? lines : Integer.compare(statement.startColumn() + 1, fault.column());
     }
 
     /** A source is itself: to compare statements is to compare files. */

@@ -7,19 +7,25 @@ import java.util.List;
 final class SourceRules {
     private SourceRules() {}
 
-    /** Faults of all sources in their order; empty if there is none. */
-    static List<Fault> check(Sources sources, long nodesMax) {
+    /**
+     * Faults of all sources in their order; empty if there is none.
+     *
+     * @param omissions gets those that do no harm
+     * @throws FaultyYangException if the model is too large
+     */
+    static List<Fault> check(Sources sources, long nodesMax, Omissions omissions) {
+        List<Fault> harmless = new ArrayList<>();
         List<Fault> faults = new ArrayList<>();
         var definitions = new Definitions(sources);
-        var types = new TypeRules(definitions, faults);
+        var types = new TypeRules(definitions, faults, harmless);
         var unions = new UnionRules(definitions, faults);
-        var status = new StatusRules(definitions, faults);
+        var status = new StatusRules(definitions, harmless);
         var features = new FeatureRules(definitions, faults);
         var names = new NameRules(faults);
         var ranges = new RangeRules(faults);
         var groupings = new GroupingRules(definitions, faults, nodesMax);
         for (Source source : sources.all()) {
-            HeaderRules.check(source, faults);
+            HeaderRules.check(source, harmless);
             Node.root(source).walk(node -> {
                 names.check(node);
                 types.check(node);
@@ -32,6 +38,7 @@ final class SourceRules {
                 ConstraintRules.check(node, faults);
             });
         }
+        harmless.forEach(fault -> omissions.add(fault, Omissions.KEPT));
         types.checkCycles();
         features.checkCycles();
         groupings.checkCycles();
@@ -39,6 +46,7 @@ final class SourceRules {
             unions.checkSizes();
             sources.all().stream().filter(sources::isImplemented).forEach(groupings::checkSize);
             groupings.checkSizes();
+            FaultyYangException.throwIfAny(faults);
         }
         return faults;
     }

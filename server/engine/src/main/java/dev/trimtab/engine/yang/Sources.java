@@ -1,15 +1,19 @@
 package dev.trimtab.engine.yang;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 
 import dev.trimtab.engine.yang.Source.Reference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.common.QNameModule;
 
 /** Every source of a model, found by name and revision as imports and includes do (RFC 7950 section 5.1.1). */
 final class Sources {
@@ -17,8 +21,12 @@ final class Sources {
     private final Map<String, List<Source>> modules;
     private final Map<String, List<Source>> submodules;
 
+    private final Map<String, Source> byFile = new HashMap<>();
+    private final Map<Source, List<Source>> wholeModules = new HashMap<>();
+
     Sources(Collection<Source> all) {
         this.all = List.copyOf(all);
+        all.forEach(source -> byFile.putIfAbsent(source.file(), source));
         this.modules = byName(all.stream().filter(Source::isModule));
         this.submodules = byName(all.stream().filter(source -> !source.isModule()));
     }
@@ -61,6 +69,10 @@ final class Sources {
 
     /** The module and its submodules, or the submodule, its module and the module's other submodules. */
     List<Source> wholeModule(Source part) {
+        return wholeModules.computeIfAbsent(part, this::findWholeModule);
+    }
+
+    private List<Source> findWholeModule(Source part) {
         List<Source> whole = new ArrayList<>();
         modules(part.moduleName()).stream()
                 .filter(module -> part.isModule() ? module.equals(part) : includes(module, part))
@@ -79,6 +91,13 @@ final class Sources {
                 : wholeModule(source).stream().anyMatch(part -> part.isModule() && part.implemented());
     }
 
+    Set<QNameModule> implemented() {
+        return all.stream()
+                .filter(source -> source.isModule() && source.implemented())
+                .map(Source::qnameModule)
+                .collect(toSet());
+    }
+
     private boolean includes(Source module, Source submodule) {
         return module.includes().stream()
                 .anyMatch(include -> included(include).filter(submodule::equals).isPresent());
@@ -86,6 +105,6 @@ final class Sources {
 
     /** The source with that file name. */
     Optional<Source> ofFile(String file) {
-        return all.stream().filter(source -> source.file().equals(file)).findFirst();
+        return Optional.ofNullable(byFile.get(file));
     }
 }

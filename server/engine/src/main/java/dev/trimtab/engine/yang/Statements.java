@@ -1,9 +1,11 @@
 package dev.trimtab.engine.yang;
 
+import com.google.common.collect.ImmutableList;
 import java.text.ParseException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.ir.IRArgument;
+import org.opendaylight.yangtools.yang.ir.IRKeyword;
 import org.opendaylight.yangtools.yang.ir.IRStatement;
 import org.opendaylight.yangtools.yang.ir.StringEscaping;
 
@@ -51,6 +53,22 @@ final class Statements {
         } catch (ParseException e) {
             throw new IllegalStateException("version 1 has an escape that is wrong: " + argument, e);
         }
+    }
+
+    /** The same statement with other substatements. */
+    static IRStatement with(IRStatement statement, ImmutableList<IRStatement> children) {
+        return IRStatement.of(
+                statement.keyword(), statement.argument(), statement.startLine(), statement.startColumn(), children);
+    }
+
+    /** A new statement that has the place of another. */
+    static IRStatement at(IRStatement place, String keyword, String argument) {
+        return IRStatement.of(
+                IRKeyword.Unqualified.of(keyword),
+                IRArgument.singleQuoted(argument),
+                place.startLine(),
+                place.startColumn(),
+                ImmutableList.of());
     }
 
     /** Keyword and argument on one line, cut if long: what a message calls the statement. */

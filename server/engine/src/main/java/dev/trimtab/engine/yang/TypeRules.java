@@ -48,9 +48,11 @@ final class TypeRules {
 
     private final Definitions definitions;
     private final List<Fault> faults;
+    private final List<Fault> harmless;
     private final List<Node> typedefs = new ArrayList<>();
 
-    TypeRules(Definitions definitions, List<Fault> faults) {
+    TypeRules(Definitions definitions, List<Fault> faults, List<Fault> harmless) {
+        this.harmless = harmless;
         this.definitions = definitions;
         this.faults = faults;
     }
@@ -123,7 +125,7 @@ final class TypeRules {
                 .filter(member -> base(member)
                         .filter(base -> base.equals("leafref") || base.equals("empty"))
                         .isPresent())
-                .forEach(member -> faults.add(member.fault("is no member for a union of YANG version 1")));
+                .forEach(member -> harmless.add(member.fault("is no member for a union of YANG version 1")));
     }
 
     private static Stream<Node> members(Node type) {

@@ -87,7 +87,8 @@ class ContextTest {
     void unknownPrefixIsALoadError() {
         assertThatExceptionOfType(ModelLoadException.class)
                 .isThrownBy(() -> violations("../types:a", DOCUMENT))
-                .withMessageContaining("'../types:a': the prefix 'types' is not known, at character 4");
+                .withMessageContaining(
+                        "../types:a' is no XPath expression: the prefix 'types' is not known, at character 4");
     }
 
     @Test

@@ -30,6 +30,8 @@ public final class Observation {
     private static final Logger log = LoggerFactory.getLogger(Observation.class);
     private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
 
+    private static final Duration MODULES_INTERVAL = Duration.ofSeconds(10);
+
     private final BackendId id;
     private final LoadedModel model;
     private final Targets targets;
@@ -86,16 +88,38 @@ public final class Observation {
             while (backend.session() == now && !identify(backend, now)) {
                 Thread.sleep(RETRIES.after(++failures));
             }
+            followModules(backend, now);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A device may take new modules while the session lasts. The backend answers from what it knows. */
+    private void followModules(Backend backend, long now) throws InterruptedException {
+        List<Module> known = null;
+        try {
+            while (backend.session() == now) {
+                List<Module> modules = modules(backend);
+                if (known != null && !modules.equals(known)) {
+                    compare(modules);
+                }
+                known = modules;
+                Thread.sleep(MODULES_INTERVAL);
+            }
+        } catch (BackendUnavailableException _) {
+            // The next session compares them.
+        }
+    }
+
+    private void compare(List<Module> modules) {
+        report.modules(modules.isEmpty() ? List.of() : differences(model.modules(), modules));
     }
 
     /** Compares the modules, and follows the systems of an adapter; false if the backend did not answer. */
     private boolean identify(Backend backend, long now) {
         try {
             List<Module> modules = modules(backend);
-            report.modules(modules.isEmpty() ? List.of() : differences(model.modules(), modules));
+            compare(modules);
             if (SystemsBehind.areToldWith(modules)) {
                 new ReportSubscription(backend, now, SystemsBehind.SYSTEMS, () -> new SystemsBehind(report::systems))
                         .begin();

@@ -116,8 +116,10 @@ final class NetconfConnection implements AutoCloseable {
             problem = "";
             failures = Math.min(failures, 2);
             onSession.run();
+            String library = "";
             while (!isClosed && !session.awaitEnd(KEEPALIVE)) {
                 keepAlive(session);
+                library = followModules(session, library);
             }
             problem = session.problem();
             return false;
@@ -127,6 +129,20 @@ final class NetconfConnection implements AutoCloseable {
         } finally {
             live = null;
             Optional.ofNullable(reader).ifPresent(NetconfSession::close);
+        }
+    }
+
+    /** Some devices take new modules while a session lasts. Gives the library's present id. */
+    private String followModules(NetconfSession session, String known) throws IOException {
+        try {
+            String id = YangLibrary.contentId(session);
+            Live present = live;
+            if (present != null && !id.equals(known)) {
+                live = new Live(present.number(), session, present.datastores(), modules(session));
+            }
+            return id;
+        } catch (RpcException _) {
+            return known;
         }
     }
 

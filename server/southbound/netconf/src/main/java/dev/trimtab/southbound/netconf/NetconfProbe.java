@@ -42,10 +42,10 @@ public record NetconfProbe(ConnectionSettings settings, CredentialSource credent
     }
 
     /** See {@link ModelDownload#fetch}. */
-    public ObjectNode model(Set<String> wanted) throws IOException {
+    public ObjectNode model(Set<String> wanted, boolean skipsMissing) throws IOException {
         try (var ssh = new SshDialer();
                 NetconfSession session = open(ssh)) {
-            return new ModelDownload(session, ModelBounds.DEFAULT).fetch(wanted);
+            return new ModelDownload(session, ModelBounds.DEFAULT).fetch(wanted, skipsMissing);
         } catch (RpcException e) {
             throw new IOException("it does not list its modules: " + e.getMessage(), e);
         }

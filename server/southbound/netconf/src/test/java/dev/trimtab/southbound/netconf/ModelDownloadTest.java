@@ -18,13 +18,13 @@ class ModelDownloadTest {
               <module><name>hidden</name></module>
             </module-set></yang-library></data>""",
                     "<data>module a { include part; description 'import nothing;'; }</data>",
-                    "<data>submodule part { import \"types\" { prefix t; } }</data>",
                     ScriptedDevice.error("access-denied", ""),
+                    "<data>submodule part { belongs-to a; import \"types\" { prefix t; } }</data>",
                     "<data>module types {}</data>");
 
     @Test
     void bringsSubmodulesAndUnlistedImportsAndNamesWhatIsMissing() throws Exception {
-        JsonNode found = new ModelDownload(device.open(), ModelBounds.DEFAULT).fetch(Set.of());
+        JsonNode found = new ModelDownload(device.open(), ModelBounds.DEFAULT).fetch(Set.of(), false);
 
         assertThat(found.findValuesAsText("file-name")).containsExactly("a.yang", "part.yang", "types.yang");
         assertThat(found.findValuesAsText("implemented")).containsExactly("true", "false", "false");
@@ -33,10 +33,64 @@ class ModelDownloadTest {
     }
 
     @Test
+    void fetchesOnlyWhatIsWantedWithItsDeviationsAndIdentities() throws Exception {
+        var large = new ScriptedDevice("base:1.0", "capability:yang-library:1.0")
+                .answers(
+                        """
+                    <data><modules-state>
+                      <module><name>ports</name><revision>2023-04-13</revision><namespace>urn:p</namespace>
+                        <deviation><name>less</name></deviation></module>
+                      <module><name>less</name></module><module><name>unused</name></module>
+                      <module><name>iana-kinds</name></module><module><name>iana-zones</name></module>
+                      <module><name>own-kinds</name><namespace>urn:own</namespace></module>
+                    </modules-state></data>""",
+                        "<data>module ports { revision 2022-01-01; identity kind; leaf kind { type identityref { base kind; } } }</data>",
+                        "<data>module less { import ports { prefix p; } deviation /p:kind; }</data>",
+                        "<data>module iana-kinds { import ports { prefix p; } identity wired { base p:kind; } }</data>",
+                        "<data>module iana-zones { identity zone; }</data>",
+                        "<data><kind xmlns='urn:p' xmlns:o='urn:own'>o:radio</kind></data>",
+                        "<data>module own-kinds {}</data>");
+
+        JsonNode found = new ModelDownload(large.open(), ModelBounds.DEFAULT).fetch(Set.of("ports", "gone"), true);
+
+        assertThat(found.findValuesAsText("file-name"))
+                .containsExactly("iana-kinds.yang", "less.yang", "own-kinds.yang", "ports@2022-01-01.yang");
+        assertThat(found.findValuesAsText("implemented")).containsOnly("true");
+        assertThat(found.at("/model/quirk")).hasToString("[\"lenient\"]");
+        assertThat(found.path("warnings")).hasToString("[\"the device implements no module gone\"]");
+        assertThat(large.operations()).filteredOn("get-schema"::equals).hasSize(5);
+    }
+
+    @Test
+    void readsTheListOfSchemasOfADeviceWithoutALibrary() throws Exception {
+        String monitoring = "base:1.0</capability><capability>urn:ietf:params:xml:ns:yang:ietf-netconf-monitoring";
+        var junos = new ScriptedDevice(monitoring)
+                .answers("""
+                    <data><netconf-state><schemas>
+                      <schema><identifier>xml</identifier><version>1</version><format>xsd</format></schema>
+                      <schema><identifier>conf</identifier><version>2019-01-01</version><format>ncm:yang</format></schema>
+                    </schemas></netconf-state></data>""", "<data>module conf { revision 2019-01-01; feature f; }</data>");
+
+        JsonNode found = new ModelDownload(junos.open(), ModelBounds.DEFAULT).fetch(Set.of(), false);
+
+        assertThat(found.findValuesAsText("file-name")).containsExactly("conf@2019-01-01.yang");
+        assertThat(found.at("/model/features").isMissingNode())
+                .as("all features")
+                .isTrue();
+    }
+
+    @Test
+    void refusesAModuleThatTheDeviceLacks() {
+        assertThatThrownBy(() -> new ModelDownload(device.open(), ModelBounds.DEFAULT).fetch(Set.of("b*"), false))
+                .hasMessageContaining("implements no module b*");
+    }
+
+    @Test
     void stopsAtTheBoundsOfAModel() {
-        assertThatThrownBy(() -> new ModelDownload(device.open(), new ModelBounds(1, 1000, 2, 1)).fetch(Set.of()))
+        assertThatThrownBy(
+                        () -> new ModelDownload(device.open(), new ModelBounds(1, 1000, 2, 1)).fetch(Set.of(), false))
                 .hasMessageContaining("more than 2 modules");
-        assertThatThrownBy(() -> new ModelDownload(device.open(), new ModelBounds(1, 10, 9, 1)).fetch(Set.of()))
+        assertThatThrownBy(() -> new ModelDownload(device.open(), new ModelBounds(1, 10, 9, 1)).fetch(Set.of(), false))
                 .hasMessageContaining("more than 10 characters");
     }
 }

@@ -2,14 +2,23 @@ package dev.trimtab.southbound.netconf.library;
 
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A module or submodule as a device lists it.
  *
  * @param revision empty if it has none
- * @param features the enabled ones
+ * @param namespace empty if the device does not say
+ * @param features the enabled ones; null if the device does not say
+ * @param deviations the names of the modules that deviate it
  */
-public record DeviceModule(String name, String revision, boolean isImplemented, List<String> features) {
+public record DeviceModule(
+        String name,
+        String revision,
+        String namespace,
+        boolean isImplemented,
+        @Nullable List<String> features,
+        List<String> deviations) {
     private static final Set<String> OF_PROTOCOL = Set.of(
             "ietf-netconf",
             "ietf-netconf-nmda",
@@ -26,7 +35,8 @@ public record DeviceModule(String name, String revision, boolean isImplemented, 
         return OF_PROTOCOL.contains(name);
     }
 
-    String fileName() {
-        return name + (revision.isEmpty() ? "" : "@" + revision) + ".yang";
+    /** A module of which the device has said no more than its name. */
+    static DeviceModule named(String name, boolean isImplemented) {
+        return new DeviceModule(name, "", "", isImplemented, List.of(), List.of());
     }
 }

@@ -3,38 +3,54 @@ package dev.trimtab.southbound.netconf.library;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.target.catalog.ModelBounds;
+import dev.trimtab.document.yang.ModuleChoice;
+import dev.trimtab.document.yang.ModuleLinks;
+import dev.trimtab.model.Quirk;
 import dev.trimtab.southbound.netconf.session.NetconfSession;
 import dev.trimtab.southbound.netconf.session.RpcException;
+import dev.trimtab.southbound.netconf.xml.XmlElement;
 import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Fetches a device's modules with {@code get-schema} (RFC 6022), as the entry of a model. For one use. */
+/** Fetches the modules of a device that a model needs with {@code get-schema} (RFC 6022), as the model's entry. For one use. */
 public final class ModelDownload {
     private static final Duration TIME_MAX = Duration.ofMinutes(15);
+    private static final String FEWER = "; name the modules to implement";
+    private static final Pattern IDENTITY = Pattern.compile("([\\w.-]++):[\\w.-]++");
 
     private final NetconfSession session;
     private final ModelBounds bounds;
     private final long begun = System.nanoTime();
+    private final ModuleChoice choice = new ModuleChoice(this::download);
+    private final Map<String, List<DeviceModule>> listed = new LinkedHashMap<>();
+    private final Map<String, DeviceModule> offered = new LinkedHashMap<>();
     private final Map<String, Source> sources = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
+    private int requests;
     private long characters;
 
     private record Source(DeviceModule module, String text, ModuleLinks links) {
-        boolean isImplemented() {
-            return module.isImplemented() && !links.isSubmodule();
+        /** With the revision of the text, which is not always the one that the device lists. */
+        String fileName() {
+            return module.name() + (links.revision().matches("\\d{4}-\\d\\d-\\d\\d") ? "@" + links.revision() : "")
+                    + ".yang";
         }
     }
 
@@ -44,34 +60,126 @@ public final class ModelDownload {
     }
 
     /**
-     * Gives {@code model} and {@code warnings}.
+     * Gives {@code model}, which is lenient, and {@code warnings}.
      *
-     * @param wanted names of modules, in which {@code *} stands for any characters; empty for all. Their imports and deviations come with them
+     * @param wanted names of modules, in which {@code *} stands for any characters; empty for all. Their imports, deviations and identities
+     *     come with them
+     * @param skipsMissing whether a name that the device lacks is only a warning
      */
-    public ObjectNode fetch(Set<String> wanted) throws IOException, RpcException {
-        var queue = new ArrayDeque<>(YangLibrary.modules(session));
-        Set<String> names = queue.stream().map(DeviceModule::name).collect(Collectors.toCollection(HashSet::new));
-        while (!queue.isEmpty()) {
-            download(queue.remove()).stream()
-                    .filter(names::add)
-                    .forEach(name -> queue.add(new DeviceModule(name, "", false, List.of())));
+    public ObjectNode fetch(Set<String> wanted, boolean skipsMissing) throws IOException, RpcException {
+        for (DeviceModule module : YangLibrary.modules(session)) {
+            listed.computeIfAbsent(module.name(), _ -> new ArrayList<>()).add(module);
+            if (module.isImplemented()) {
+                offered.putIfAbsent(module.name(), module);
+            }
         }
-        leaveOutIncomplete();
-        Set<String> needed = withNeeds(chosen(wanted));
+        if (offered.isEmpty()) {
+            throw new IOException("it names no YANG modules");
+        }
+        implement(wanted.isEmpty() ? offered.keySet() : meant(wanted, skipsMissing));
+        if (!wanted.isEmpty()) {
+            choice.implementIdentities(ModuleChoice.matching("iana-*", offered.keySet()));
+            implement(identityModules());
+        }
+        if (sources.values().stream().noneMatch(this::isImplemented)) {
+            throw new IOException(warnings.isEmpty() ? "it gives none of these modules" : warnings.getFirst());
+        }
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        ObjectNode model = answer.putObject("model");
+        write(answer.putObject("model"));
+        warnings.forEach(answer.putArray("warnings")::add);
+        return answer;
+    }
+
+    private List<String> meant(Set<String> wanted, boolean skipsMissing) throws IOException {
+        List<String> meant = new ArrayList<>();
+        for (String pattern : new TreeSet<>(wanted)) {
+            List<String> names = ModuleChoice.matching(pattern, offered.keySet());
+            if (names.isEmpty() && !skipsMissing) {
+                throw new IOException("it implements no module " + pattern);
+            } else if (names.isEmpty()) {
+                warnings.add("the device implements no module " + pattern);
+            }
+            meant.addAll(names);
+        }
+        return meant;
+    }
+
+    /** What they import is implemented if the device implements it, and so are the deviations of all these. */
+    private void implement(Collection<String> names) throws IOException {
+        Set<String> asked = new HashSet<>();
+        Collection<String> next = names;
+        do {
+            asked.addAll(next);
+            choice.implement(next);
+            next = choice.needed().stream()
+                    .map(offered::get)
+                    .filter(Objects::nonNull)
+                    .flatMap(module -> Stream.concat(Stream.of(module.name()), deviations(module)))
+                    .filter(name -> !asked.contains(name))
+                    .distinct()
+                    .toList();
+        } while (!next.isEmpty());
+    }
+
+    /** The list of RFC 6022 names no deviations, so there the names of the modules have to tell. */
+    private Stream<String> deviations(DeviceModule module) {
+        return module.features() != null
+                ? module.deviations().stream()
+                : ModuleChoice.matching(module.name() + "*-deviation*", offered.keySet()).stream();
+    }
+
+    /** The modules of the identities that the running configuration has in nodes of the model. */
+    private List<String> identityModules() {
+        Set<String> own = choice.implemented().stream()
+                .map(offered::get)
+                .filter(Objects::nonNull)
+                .map(DeviceModule::namespace)
+                .collect(Collectors.toSet());
+        Set<String> used = new HashSet<>();
+        try {
+            addIdentityNamespaces(session.running(Optional.empty()), own, used);
+        } catch (IOException | RpcException e) {
+            warnings.add("the device's configuration cannot be read, so modules with its identities may be missing: "
+                    + e.getMessage());
+        }
+        return offered.values().stream()
+                .filter(module -> used.contains(module.namespace()))
+                .map(DeviceModule::name)
+                .toList();
+    }
+
+    private static void addIdentityNamespaces(XmlElement parent, Set<String> own, Set<String> used) {
+        for (XmlElement child : parent.children()) {
+            if (own.contains(child.namespace())) {
+                Matcher value = IDENTITY.matcher(child.textAt());
+                if (value.matches()) {
+                    child.scope().namespace(value.group(1)).ifPresent(used::add);
+                }
+                addIdentityNamespaces(child, own, used);
+            }
+        }
+    }
+
+    private boolean isImplemented(Source source) {
+        return source.module().isImplemented()
+                && !source.links().isSubmodule()
+                && choice.implemented().contains(source.module().name());
+    }
+
+    private void write(ObjectNode model) {
         Map<String, Set<String>> features = new TreeMap<>();
         sources.forEach((file, source) -> {
-            String name = source.module().name();
-            if (needed.contains(name)) {
+            DeviceModule module = source.module();
+            if (choice.needed().contains(module.name())) {
                 model.withArrayProperty("source")
                         .addObject()
                         .put("file-name", file)
                         .put("text", source.text())
-                        .put("implemented", source.isImplemented());
-                if (!source.links().isSubmodule()) {
-                    features.computeIfAbsent(name, _ -> new TreeSet<>())
-                            .addAll(source.module().features());
+                        .put("implemented", isImplemented(source));
+                List<String> enabled = module.features();
+                if (!source.links().isSubmodule() && enabled != null) {
+                    features.computeIfAbsent(module.name(), _ -> new TreeSet<>())
+                            .addAll(enabled);
                 }
             }
         });
@@ -79,108 +187,52 @@ public final class ModelDownload {
                 .addObject()
                 .put("module", name)
                 .putArray("enabled")::add));
-        warnings.forEach(answer.putArray("warnings")::add);
-        return answer;
+        model.putArray("quirk").add(Quirk.LENIENT.text());
     }
 
-    /** Gives the names of what the module needs. */
-    private Set<String> download(DeviceModule module) throws IOException {
-        if (sources.size() + warnings.size() >= bounds.sourcesMax()) {
-            throw new IOException("it has more than " + bounds.sourcesMax() + " modules");
+    /** Each revision that the device lists, or else the one that it gives. */
+    private List<ModuleLinks> download(String name) throws IOException {
+        if (!session.profile().givesSchema(name)) {
+            return List.of();
+        }
+        List<ModuleLinks> found = new ArrayList<>();
+        Set<String> revisions = new HashSet<>();
+        List<DeviceModule> modules = listed.getOrDefault(name, List.of(DeviceModule.named(name, false))).stream()
+                .sorted(Comparator.comparing(module -> !module.isImplemented()))
+                .filter(module -> revisions.add(module.revision()))
+                .toList();
+        for (DeviceModule module : modules) {
+            try {
+                String text = text(module);
+                var source = new Source(module, text, new ModuleLinks(text));
+                sources.putIfAbsent(source.fileName(), source);
+                found.add(source.links());
+            } catch (RpcException e) {
+                warnings.add("the device does not give its module " + name + ": " + e.getMessage());
+            }
+        }
+        return found;
+    }
+
+    private String text(DeviceModule module) throws IOException, RpcException {
+        if (++requests > bounds.sourcesMax()) {
+            throw new IOException("it has more than " + bounds.sourcesMax() + " modules" + FEWER);
         }
         if (System.nanoTime() - begun > TIME_MAX.toNanos()) {
-            throw new IOException("it has not given its modules within " + TIME_MAX.toMinutes() + " minutes");
+            throw new IOException("it has not given its modules within " + TIME_MAX.toMinutes() + " minutes" + FEWER);
         }
-        if (!session.profile().givesSchema(module.name())) {
-            return Set.of();
+        String version =
+                module.revision().isEmpty() ? "" : XmlText.element("version", "", XmlText.escape(module.revision()));
+        String text = session.data(XmlText.element(
+                                "get-schema",
+                                XmlText.attribute("xmlns", XmlText.MONITORING),
+                                XmlText.element("identifier", "", XmlText.escape(module.name())) + version))
+                        .textAt()
+                + "\n";
+        characters += text.length();
+        if (characters > bounds.charactersMax()) {
+            throw new IOException("it has more than " + bounds.charactersMax() + " characters of YANG" + FEWER);
         }
-        try {
-            String text = session.data(XmlText.element(
-                                    "get-schema",
-                                    XmlText.attribute("xmlns", XmlText.MONITORING),
-                                    XmlText.element("identifier", "", XmlText.escape(module.name()))
-                                            + (module.revision().isEmpty()
-                                                    ? ""
-                                                    : XmlText.element(
-                                                            "version", "", XmlText.escape(module.revision())))))
-                            .textAt()
-                    + "\n";
-            characters += text.length();
-            if (characters > bounds.charactersMax()) {
-                throw new IOException("it has more than " + bounds.charactersMax() + " characters of YANG");
-            }
-            var source = new Source(module, text, ModuleLinks.of(text));
-            sources.merge(module.fileName(), source, (first, second) -> first.isImplemented() ? first : second);
-            return source.links().needs();
-        } catch (RpcException e) {
-            warnings.add("the device does not give its module " + module.name() + ": " + e.getMessage());
-            return Set.of();
-        }
-    }
-
-    /** One missing import would keep the whole model from loading. The server has the modules of RFC 6991 itself. */
-    private void leaveOutIncomplete() {
-        Set<String> present = new HashSet<>(Set.of("ietf-inet-types", "ietf-yang-types"));
-        sources.values().forEach(source -> present.add(source.module().name()));
-        List<Source> incomplete = sources.values().stream()
-                .filter(source -> !present.containsAll(source.links().needs()))
-                .toList();
-        if (!incomplete.isEmpty()) {
-            warnings.add("left out for lack of "
-                    + incomplete.stream()
-                            .flatMap(source -> source.links().needs().stream())
-                            .filter(name -> !present.contains(name))
-                            .distinct()
-                            .collect(Collectors.joining(", "))
-                    + ": "
-                    + incomplete.stream().map(source -> source.module().name()).collect(Collectors.joining(", ")));
-            sources.values().removeAll(incomplete);
-            leaveOutIncomplete();
-        }
-    }
-
-    private Set<String> chosen(Set<String> wanted) throws IOException {
-        List<Source> offered =
-                sources.values().stream().filter(Source::isImplemented).toList();
-        if (offered.isEmpty()) {
-            throw new IOException(warnings.isEmpty() ? "it names no YANG modules" : warnings.getFirst());
-        }
-        Set<String> chosen = new HashSet<>();
-        for (String pattern : wanted.isEmpty() ? Set.of("*") : wanted) {
-            String expression =
-                    Stream.of(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
-            List<String> meant = offered.stream()
-                    .map(source -> source.module().name())
-                    .filter(name -> name.matches(expression))
-                    .toList();
-            if (meant.isEmpty()) {
-                throw new IOException("it implements no module " + pattern);
-            }
-            chosen.addAll(meant);
-        }
-
-        return chosen;
-    }
-
-    private Set<String> withNeeds(Set<String> names) {
-        Set<String> all = new HashSet<>(names);
-        boolean hasGrown = true;
-        while (hasGrown) {
-            hasGrown = all.addAll(sources.values().stream()
-                    .filter(source -> all.contains(source.module().name()))
-                    .flatMap(source -> source.links().needs().stream())
-                    .toList());
-            List<String> implemented = sources.values().stream()
-                    .filter(Source::isImplemented)
-                    .map(source -> source.module().name())
-                    .filter(all::contains)
-                    .toList();
-            hasGrown |= all.addAll(sources.values().stream()
-                    .filter(source -> source.isImplemented()
-                            && !Collections.disjoint(source.links().deviated(), implemented))
-                    .map(source -> source.module().name())
-                    .toList());
-        }
-        return all;
+        return text;
     }
 }

@@ -93,7 +93,10 @@ final class ServicesAddCommand implements Callable<Integer> {
         }
     }
 
+    private final Terminal terminal;
+
     ServicesAddCommand(Terminal terminal) {
+        this.terminal = terminal;
         server = new ServerOptions(terminal);
         output = new ChangeOutput(terminal);
     }
@@ -153,7 +156,7 @@ final class ServicesAddCommand implements Callable<Integer> {
         if (!service.yang().isEmpty()) {
             change.add("replace", SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]")
                     .put("title", service.model())
-                    .setAll(new YangFiles(service.yang()).entry(Set.of()));
+                    .setAll(new YangFiles(service.yang(), terminal::warn).entry(Set.of()));
         }
         ObjectNode definition = change.add("update", SystemChange.entry("service", service.name()))
                 .put("template", service.template());
