@@ -41,7 +41,6 @@ import dev.trimtab.southbound.state.InitialSync;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.TargetState;
-import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

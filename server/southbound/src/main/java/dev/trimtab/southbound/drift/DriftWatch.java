@@ -21,7 +21,6 @@ import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
 import dev.trimtab.southbound.state.StateReport;
-import io.javalin.http.Context;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -19,7 +19,6 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.PriorValues;
-import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
