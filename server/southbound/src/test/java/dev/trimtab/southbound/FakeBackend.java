@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Sets;
-import dev.trimtab.api.feature.Features;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.json.Decoded;

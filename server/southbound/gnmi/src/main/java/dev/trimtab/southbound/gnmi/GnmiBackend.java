@@ -1,7 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
 import com.google.protobuf.Timestamp;
-import dev.trimtab.api.feature.Features;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.target.ConnectionSettings;
