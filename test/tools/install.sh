@@ -127,7 +127,7 @@ install_redocly() { npm_install redocly "@redocly/cli@$REDOCLY"; }
 # Jars from Maven Central into a folder; the goal copy-dependencies also brings what they need:
 #   maven_copy NAME copy|copy-dependencies FOLDER GROUP:ARTIFACT:VERSION[:TYPE]...
 maven_copy() {
-    local name=$1 goal=$2 folder=$3 artifact group id version type items= dependencies= locking
+    local name=$1 goal=$2 folder=$3 artifact group id version type items='' dependencies='' locking
     for artifact in "${@:4}"; do
         IFS=: read -r group id version type <<< "$artifact"
         items+="<dependency><groupId>$group</groupId><artifactId>$id</artifactId><version>$version</version><type>${type:-jar}</type></dependency>"

@@ -66,7 +66,7 @@ class RemovedTargetTest {
                             case "modules" -> {
                                 return List.of();
                             }
-                            case "inspection", "rollbackTimer" -> {
+                            case "inspection", "rollbackTimer", "whyNoRollbackTimer" -> {
                                 return Optional.empty();
                             }
                             case "set" -> sent.add(arguments[0]);

@@ -244,6 +244,15 @@ class NetconfProfilesTest {
     }
 
     @Test
+    void orderThatTheDeviceDidNotTakeDiffers() throws Exception {
+        start(Vendor.IOS_XE, ",'drift':'report'", Habit.OWN_ORDER);
+
+        JsonNode answer = target.send("PUT", target.url("/configuration"), "{'rule':[{'name':'z'},{'name':'a'}]}");
+
+        target.awaitWords(transaction(answer), "differs", "/configuration/rule");
+    }
+
+    @Test
     void hashThatTheProfileKnowsIsNoDrift() throws Exception {
         start(Vendor.IOS_XE, "", Habit.HASHES_PASSWORDS);
 

@@ -13,7 +13,9 @@ import dev.trimtab.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,9 +75,31 @@ class TesttoolTest {
             target.awaitWords("/api/v1/transactions/" + removal.path("transaction"), "applied");
             assertThat(reader.send("GET", reader.entry() + "/import", "").toString())
                     .doesNotContain("user");
+
+            for (String order : List.of("z a y b x", "b x c z w a y", "y a w z c x b d v")) {
+                assertAppliedOnlyIfInOrder(target, reader, List.of(order.split(" ")));
+            }
         } finally {
             device.destroyForcibly().waitFor();
         }
+    }
+
+    /** The device may keep an ordered list in its own order. */
+    private static void assertAppliedOnlyIfInOrder(RouterTarget target, RouterTarget reader, List<String> order) {
+        String rules = order.stream().map("{'name':'%s'}"::formatted).collect(Collectors.joining(","));
+        JsonNode answer = target.send("PUT", target.url("/configuration"), "{'rule':[" + rules + "]}");
+        String status = await().until(
+                        () -> target.send("GET", "/api/v1/transactions/" + answer.path("transaction"), "")
+                                .findPath("status")
+                                .asText(),
+                        one -> !one.equals("pending"));
+
+        List<String> shown = reader.send("GET", reader.entry() + "/import", "")
+                .findPath("rule")
+                .findValuesAsText("name");
+
+        assertThat(shown).containsExactlyInAnyOrderElementsOf(order);
+        assertThat(status).as("%s", shown).isEqualTo(shown.equals(order) ? "applied" : "differs");
     }
 
     /** Waits until the device shows its host key. */

@@ -10,17 +10,13 @@ import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.netconf.data.EditPlan;
-import dev.trimtab.southbound.netconf.data.EditStyle;
-import dev.trimtab.southbound.netconf.data.SubtreeFilter;
 import dev.trimtab.southbound.netconf.data.XmlData;
 import dev.trimtab.southbound.netconf.session.NetconfSession;
 import dev.trimtab.southbound.netconf.session.Profile;
 import dev.trimtab.southbound.netconf.session.RpcException;
-import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +36,7 @@ final class Datastores {
     private final Locks locks;
     private final boolean usesCandidate;
     private final boolean hasTestOnly;
-    private final EditStyle style;
+    private final Editor editor;
 
     private final ReentrantLock turn = new ReentrantLock(true);
 
@@ -55,17 +51,11 @@ final class Datastores {
         this.usesCandidate = settings.usesCandidate() && session.has(CANDIDATE);
         this.profile = session.profile();
         this.hasTestOnly = session.isBase11() && session.has("validate:1.1");
-        boolean usesRemove = settings.usesRemove() && session.isBase11();
-        EditStyle.Move inRunning = settings.usesInsert() ? EditStyle.Move.INSERT : EditStyle.Move.ONE_EDIT;
-        this.style = profile.style(new EditStyle(
-                usesRemove ? EditStyle.Removal.REMOVE : EditStyle.Removal.DELETE,
-                usesRemove ? EditStyle.Hidden.IN_SHOWN_ENTRIES : EditStyle.Hidden.NOWHERE,
-                usesCandidate ? EditStyle.Move.TWO_EDITS : inRunning));
+        this.editor = new Editor(session, settings, usesCandidate);
     }
 
     Backend.Habits habits() {
-        Set<String> hashed = profile.hashedLeaves();
-        return new Backend.Habits(style.hidden() != EditStyle.Hidden.NOWHERE, leaf -> hashed.contains(leaf.name()));
+        return editor.habits();
     }
 
     /** Why a confirmed commit is not passed on; empty if it is. */
@@ -107,7 +97,7 @@ final class Datastores {
                 return;
             }
             if (!usesCandidate) {
-                send(RUNNING, edits, "test-then-set");
+                editor.sendToRunning(edits, "test-then-set");
             } else if (!edits.isEmpty()) {
                 session.run("<commit/>");
             }
@@ -133,7 +123,7 @@ final class Datastores {
         try {
             EditPlan.Edits edits = prepare(codec, change, false);
             if (!usesCandidate) {
-                send(RUNNING, edits, "test-only");
+                editor.sendToRunning(edits, "test-only");
             } else if (!edits.isEmpty()) {
                 session.run(VALIDATE);
             }
@@ -174,38 +164,12 @@ final class Datastores {
                 locks.takeIfAllowed(RUNNING); // others may have candidates of their own
             }
         }
-        SubtreeFilter filter = plan.filter().orElse(null);
-        EditPlan.Edits edits = plan.edits(filter == null ? null : session.running(filter.xml(codec)), style);
+        EditPlan.Edits edits = editor.write(codec, plan);
         if (usesCandidate && !edits.isEmpty()) {
             locks.setDirty(true);
-            send(CANDIDATE, edits, "");
+            editor.sendToCandidate(edits);
         }
         return edits;
-    }
-
-    /** @param test the test-option for running */
-    private void send(String datastore, EditPlan.Edits edits, String test) throws IOException, RpcException {
-        String options = datastore.equals(CANDIDATE)
-                ? ""
-                : (validates() ? XmlText.element("test-option", "", test) : "")
-                        + (session.has("rollback-on-error") ? "<error-option>rollback-on-error</error-option>" : "");
-        for (String edit : edits.main()) {
-            session.run(edit(datastore, options, edit));
-        }
-        for (String edit : edits.unseen()) {
-            try {
-                session.run(edit(datastore, "<default-operation>none</default-operation>" + options, edit));
-            } catch (RpcException e) {
-                if (!e.tag().equals("data-missing")) {
-                    throw datastore.equals(CANDIDATE) ? e : e.afterOtherEdits();
-                }
-            }
-        }
-    }
-
-    private static String edit(String datastore, String options, String config) {
-        return "<edit-config><target><" + datastore + "/></target>" + options + "<config>" + config
-                + "</config></edit-config>";
     }
 
     /** A refused one leaves no timer, which would keep others out and then undo their edits. */

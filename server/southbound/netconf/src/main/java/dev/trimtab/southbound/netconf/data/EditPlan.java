@@ -93,7 +93,11 @@ public final class EditPlan {
         }
     }
 
-    /** @param present the answer to {@link #filter}; null if there is no filter */
+    /**
+     * Compares the change with what the device has.
+     *
+     * @param present the answer to {@link #filter}; null if there is no filter
+     */
     public Edits edits(@Nullable XmlElement present, EditStyle style) {
         DataNode before = present == null ? new DataNode(codec.root(), "") : codec.read(present);
         DataNode after = before.copy();

@@ -8,7 +8,7 @@ import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.io.IOException;
 import java.util.Set;
 
-/** Cisco's IOS XE. Read in ncclient and in the module {@code cisco-ia}; not seen. */
+/** Cisco's IOS XE. Read in ncclient; not seen. */
 final class IosXe implements Profile {
     private static final String CISCO_IA = "http://cisco.com/yang/cisco-ia";
 

@@ -55,7 +55,7 @@ public final class SshDialer implements AutoCloseable {
     private static final long WINDOW_BYTES = 64 << 10;
 
     private final SshClient client = SshClient.setUpDefaultClient();
-    private final Set<CompletableFuture<Boolean>> open = ConcurrentHashMap.newKeySet();
+    private final Set<Transport> open = ConcurrentHashMap.newKeySet();
 
     /** What one connection accepts, and the key that the device presented. */
     private record Contact(KnownHosts pinned, boolean allowsSha1, AtomicReference<@Nullable PublicKey> shown) {
@@ -221,18 +221,19 @@ public final class SshDialer implements AutoCloseable {
         }
         var closed = new CompletableFuture<Boolean>();
         channel.addCloseFutureListener(_ -> closed.complete(true));
-        open.add(closed);
+        var transport = new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed);
+        open.add(transport);
         var _ = closed.thenRun(() -> {
-            open.remove(closed);
+            open.remove(transport);
             Thread.startVirtualThread(() -> session.close(true));
         });
-        return new Transport(channel.getInvertedOut(), channel.getInvertedIn(), closed);
+        return transport;
     }
 
     /** Gives sessions a moment to send {@code close-session}. */
     @Override
     public void close() {
-        CompletableFuture.allOf(open.toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(open.stream().map(Transport::closed).toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> true)
                 .completeOnTimeout(false, NetconfSession.CLOSE_WAIT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
