@@ -148,7 +148,7 @@ public final class YangFiles {
         }
         files.values()
                 .forEach(same -> same.sort(Comparator.comparing(
-                        this::rank, Comparator.comparing(Rank::argument).thenComparing(Rank::depth))));
+                        this::rank, Comparator.comparingInt(Rank::argument).thenComparingInt(Rank::depth))));
         if (files.isEmpty()) {
             throw new WrongInputException("there is no " + ENDING + " file in " + named);
         }

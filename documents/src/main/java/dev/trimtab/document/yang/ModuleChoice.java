@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -106,6 +107,17 @@ public final class ModuleChoice {
             }
         }
         implement(chosen);
+    }
+
+    /** Those of the candidates that deviate an implemented module. */
+    public List<String> deviating(Collection<String> candidates) throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String name : candidates) {
+            if (links(name).stream().anyMatch(part -> !Collections.disjoint(part.deviated(), implemented))) {
+                found.add(name);
+            }
+        }
+        return found;
     }
 
     private boolean hasNodes(String name, Set<String> seen) throws IOException {

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** How the text of a module or submodule refers to other modules. */
 public final class ModuleLinks {
@@ -27,6 +28,7 @@ public final class ModuleLinks {
 
     private final Set<String> needs = new LinkedHashSet<>();
     private final Set<String> includes = new LinkedHashSet<>();
+    private final Set<String> deviated = new HashSet<>();
     private final Map<String, String> modulesByPrefix = new HashMap<>();
     private final Map<Name, Uses> definitions = new HashMap<>();
     private final Uses ofNodes = new Uses();
@@ -72,10 +74,7 @@ public final class ModuleLinks {
             case "type" -> current.names().add(name("typedef", argument));
             case "base" -> current.names().add(name("identity", argument));
             case "default" -> current.defaults().add(name("identity", argument));
-            case "augment", "deviation", "path" ->
-                PREFIX.matcher(argument)
-                        .results()
-                        .forEach(prefix -> current.targets().add(moduleOf(prefix.group(1))));
+            case "augment", "deviation", "path" -> modulesIn(argument).forEach(current.targets()::add);
             default -> {}
         }
     }
@@ -88,6 +87,7 @@ public final class ModuleLinks {
                 : NODES.contains(keyword) ? ofNodes : new Uses();
         switch (keyword) {
             case "import" -> needs.add(argument);
+            case "deviation" -> modulesIn(argument).forEach(deviated::add);
             case "include" -> {
                 needs.add(argument);
                 includes.add(argument);
@@ -102,6 +102,10 @@ public final class ModuleLinks {
         int colon = prefixed.indexOf(':');
         return new Name(
                 kind, colon < 0 ? module : moduleOf(prefixed.substring(0, colon)), prefixed.substring(colon + 1));
+    }
+
+    private Stream<String> modulesIn(String path) {
+        return PREFIX.matcher(path).results().map(prefix -> moduleOf(prefix.group(1)));
     }
 
     private String moduleOf(String prefix) {
@@ -125,6 +129,11 @@ public final class ModuleLinks {
     /** The names in its import and include statements. */
     public Set<String> needs() {
         return needs;
+    }
+
+    /** The modules in the paths of its deviations. */
+    Set<String> deviated() {
+        return deviated;
     }
 
     Set<String> includes() {

@@ -7,7 +7,7 @@ final class StatementScanner {
 
     /** Gets the statements in the order of the text. */
     interface Listener {
-        /** @param depth 0 for the module, 1 for what is at its top */
+        /** The depth is 0 for the module, and 1 for what is at its top. */
         void statement(int depth, String keyword, String argument);
     }
 

@@ -33,7 +33,7 @@ public final class Omissions {
         }
     }
 
-    /** @param outcome what is left out, or no longer checked */
+    /** Notes a fault, with what is left out or no longer checked. */
     public void add(Fault fault, String outcome) {
         found.put(fault.toString(), new Omission(fault, outcome, false));
     }
@@ -64,7 +64,7 @@ public final class Omissions {
         Map<String, List<Omission>> alike = found.values().stream()
                 .sorted(Comparator.comparing(Omission::isConsequence)
                         .thenComparing(omission -> omission.fault().file())
-                        .thenComparing(omission -> omission.fault().line())
+                        .thenComparingInt(omission -> omission.fault().line())
                         .thenComparing(Omission::toString))
                 .collect(Collectors.groupingBy(Omission::withoutPlace, LinkedHashMap::new, Collectors.toList()));
         List<String> all = alike.values().stream()

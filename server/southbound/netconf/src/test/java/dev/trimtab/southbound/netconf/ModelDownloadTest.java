@@ -80,6 +80,21 @@ class ModelDownloadTest {
     }
 
     @Test
+    void looksForDeviationsByNameWhereTheDeviceNamesNone() throws Exception {
+        var silent = new ScriptedDevice("base:1.0", "x?module=a", "x?module=a-limits", "x?module=a-types", "x?module=b")
+                .answers(
+                        "<data>module a { container c; }</data>",
+                        "<data>module a-limits { import a { prefix a; } deviation /a:c; }</data>",
+                        "<data>module a-types {}</data>",
+                        "<data/>");
+
+        JsonNode found = new ModelDownload(silent.open(), ModelBounds.DEFAULT).fetch(Set.of("a"), false);
+
+        assertThat(found.findValuesAsText("file-name")).containsExactly("a-limits.yang", "a.yang");
+        assertThat(found.path("warnings")).isEmpty();
+    }
+
+    @Test
     void refusesAModuleThatTheDeviceLacks() {
         assertThatThrownBy(() -> new ModelDownload(device.open(), ModelBounds.DEFAULT).fetch(Set.of("b*"), false))
                 .hasMessageContaining("implements no module b*");

@@ -111,21 +111,28 @@ public final class ModelDownload {
         do {
             asked.addAll(next);
             choice.implement(next);
-            next = choice.needed().stream()
+            List<DeviceModule> needed = choice.needed().stream()
                     .map(offered::get)
                     .filter(Objects::nonNull)
-                    .flatMap(module -> Stream.concat(Stream.of(module.name()), deviations(module)))
+                    .toList();
+            next = Stream.concat(needed.stream().map(DeviceModule::name), deviations(needed).stream())
                     .filter(name -> !asked.contains(name))
                     .distinct()
                     .toList();
         } while (!next.isEmpty());
     }
 
-    /** The list of RFC 6022 names no deviations, so there the names of the modules have to tell. */
-    private Stream<String> deviations(DeviceModule module) {
-        return module.features() != null
-                ? module.deviations().stream()
-                : ModuleChoice.matching(module.name() + "*-deviation*", offered.keySet()).stream();
+    /** RFC 6022's list names no deviations, nor does every library. Then the modules with likely names are looked at. */
+    private List<String> deviations(List<DeviceModule> modules) throws IOException {
+        if (offered.values().stream().anyMatch(module -> !module.deviations().isEmpty())) {
+            return modules.stream()
+                    .flatMap(module -> module.deviations().stream())
+                    .toList();
+        }
+        return choice.deviating(offered.keySet().stream()
+                .filter(name -> name.contains("-dev")
+                        || modules.stream().anyMatch(module -> name.startsWith(module.name() + "-")))
+                .toList());
     }
 
     /** The modules of the identities that the running configuration has in nodes of the model. */

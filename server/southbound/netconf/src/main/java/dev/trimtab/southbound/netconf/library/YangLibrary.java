@@ -47,6 +47,7 @@ public final class YangLibrary {
                             parameter(capability, "features"),
                             parameter(capability, "deviations"))));
         }
+        modules.replaceAll(module -> module.deviations().isEmpty() ? withDeviationsOfHello(module, session) : module);
         session.capabilities().stream()
                 .flatMap(capability -> parameter(capability, "deviations").stream())
                 .filter(names::add)
@@ -55,6 +56,21 @@ public final class YangLibrary {
             schemas(session).stream().filter(schema -> names.add(schema.name())).forEach(modules::add);
         }
         return modules;
+    }
+
+    private static DeviceModule withDeviationsOfHello(DeviceModule module, NetconfSession session) {
+        List<String> deviations = session.capabilities().stream()
+                .filter(capability -> capability.contains("deviations=")
+                        && parameter(capability, "module").contains(module.name()))
+                .flatMap(capability -> parameter(capability, "deviations").stream())
+                .toList();
+        return new DeviceModule(
+                module.name(),
+                module.revision(),
+                module.namespace(),
+                module.isImplemented(),
+                module.features(),
+                deviations);
     }
 
     /** Changes whenever the device's modules do; empty if it has no library. */
