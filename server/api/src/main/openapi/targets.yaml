@@ -648,6 +648,10 @@ components:
         partly-in-effect:
           type: boolean
           description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.
+        set-aside:
+          type: array
+          description: The changes of service instances that the device has refused and does not get. Each has a path and the reason.
+          items: {type: string}
         left-behind:
           type: array
           description: Paths of nodes that were deleted here and are, or may be, still on the device.

@@ -29,7 +29,8 @@ final class BackendState {
         fact(facts, "applied", state.appliedRevision());
         fact(facts, "reported", target.reported());
         fact(facts, "reason", state.lastError());
-        if (state.partlyInEffectOr(false)) {
+        state.setAsideOrEmpty().forEach(one -> fact(facts, "set aside", one));
+        if (state.partlyInEffectOr(false) && state.setAsideOrEmpty().isEmpty()) {
             fact(facts, "not in effect", "see 'accounting " + target.name() + "'");
         }
         int differences = answer.at("/state/drift/differences").asInt();

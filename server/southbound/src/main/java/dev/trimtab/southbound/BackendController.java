@@ -35,6 +35,7 @@ import dev.trimtab.southbound.reconcile.Releases;
 import dev.trimtab.southbound.reconcile.Results;
 import dev.trimtab.southbound.reconcile.SentRevisions;
 import dev.trimtab.southbound.reconcile.SentRevisionsByBackend;
+import dev.trimtab.southbound.reconcile.SetAside;
 import dev.trimtab.southbound.reconcile.UnrestoredBackend;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.InitialSync;
@@ -230,6 +231,7 @@ final class BackendController implements Controller {
                 new PriorValues(shared.store(), id),
                 new DeviceMemory(shared.store(), id),
                 shared.environment());
+        var setAside = new SetAside(context, shared.store());
         Backend backend = connect();
         var drift = new DriftWatch(context, backend, backlog, shared.adoption());
         watch = drift;
@@ -243,7 +245,7 @@ final class BackendController implements Controller {
         };
         try {
             if (isRestored) {
-                new Reconciler(context, backend, backlog, term, onApplied, drift::look).run();
+                new Reconciler(context, backend, backlog, setAside, term, onApplied, drift::look).run();
             } else {
                 new UnrestoredBackend(context, backend, backlog).run();
             }

@@ -53,7 +53,7 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
 
 /** A backend in memory: makes the changes it is sent on a tree of its own, unless it was told to answer otherwise. */
-final class FakeBackend implements Backend {
+public final class FakeBackend implements Backend {
     private final DataTree tree;
     private final LoadedModel model;
     private final ConnectionSettings settings;
@@ -95,7 +95,7 @@ final class FakeBackend implements Backend {
     private volatile @Nullable String refusedText;
     private final List<Reading> ofVendor = new CopyOnWriteArrayList<>();
 
-    FakeBackend(LoadedModel model, ConnectionSettings settings, Runnable onSession) {
+    public FakeBackend(LoadedModel model, ConnectionSettings settings, Runnable onSession) {
         this(model, model.newTree(), settings, onSession);
     }
 
@@ -107,7 +107,7 @@ final class FakeBackend implements Backend {
     }
 
     /** Another connection to the same backend. */
-    FakeBackend again(ConnectionSettings other, Runnable listener) {
+    public FakeBackend again(ConnectionSettings other, Runnable listener) {
         var next = new FakeBackend(model, tree, other, listener);
         next.habit = habit;
         next.hidden.addAll(hidden);
@@ -119,7 +119,7 @@ final class FakeBackend implements Backend {
     }
 
     /** A connection comes about; 0 ends it. */
-    void connect(long number) {
+    public void connect(long number) {
         synchronized (this) {
             session = number;
         }
@@ -144,8 +144,8 @@ final class FakeBackend implements Backend {
         acceptsCredentials = accepts;
     }
 
-    /** Refuses every change with this text in an update. */
-    void refuseWhatHas(String text) {
+    /** Refuses every change that writes this text. */
+    public void refuseWhatHas(String text) {
         refusedText = text;
     }
 
@@ -171,7 +171,7 @@ final class FakeBackend implements Backend {
     }
 
     /** What it was sent, refused or not. */
-    synchronized List<BackendChange> changes() {
+    public synchronized List<BackendChange> changes() {
         return List.copyOf(changes);
     }
 
@@ -189,7 +189,7 @@ final class FakeBackend implements Backend {
     }
 
     /** Somebody else configures the backend, past this server. */
-    void configure(String path, String json) {
+    public void configure(String path, String json) {
         change(m -> merge(m, Path.parse(path), json.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -270,8 +270,10 @@ final class FakeBackend implements Backend {
         checkCredentials();
         String text = refusedText;
         if (text != null
-                && change.updates().stream()
-                        .anyMatch(one -> new String(one.json(), StandardCharsets.UTF_8).contains(text))) {
+                && Stream.concat(
+                                change.updates().stream().map(BackendChange.Update::json),
+                                change.replacements().stream().map(BackendChange.Replacement::json))
+                        .anyMatch(json -> new String(json, StandardCharsets.UTF_8).contains(text))) {
             throw new BackendRefusedException("not " + text);
         }
         if (delaysNext) {
@@ -354,7 +356,7 @@ final class FakeBackend implements Backend {
     }
 
     /** The JSON of a node; empty if it is not there. */
-    String at(String path) {
+    public String at(String path) {
         Instance node = PathResolver.resolve(model, Path.parse(path));
         return tree.takeSnapshot()
                 .readNode(node.id())

@@ -23,6 +23,7 @@ import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.reconcile.Releases;
 import dev.trimtab.southbound.reconcile.Results;
 import dev.trimtab.southbound.reconcile.SentRevisions;
+import dev.trimtab.southbound.reconcile.SetAside;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.StateReports;
@@ -107,7 +108,8 @@ class RemovedTargetTest {
                     (_, _) -> false);
             backlog.signal();
 
-            new Reconciler(context, backend, backlog, 1, () -> {}, () -> {}).run();
+            new Reconciler(context, backend, backlog, new SetAside(context, server.store()), 1, () -> {}, () -> {})
+                    .run();
 
             assertThat(backlog.isClosed()).isTrue();
             assertThat(sent).isEmpty();

@@ -47,7 +47,6 @@ public enum Source {
             RULE_PATHS,
             MEMORY,
             GUARD_RAILS,
-            LOCK,
             OWNERSHIP,
             APPROVAL),
     /** Undoes a pending commit at its deadline. */
@@ -58,7 +57,6 @@ public enum Source {
             RULE_PATHS,
             MEMORY,
             GUARD_RAILS,
-            LOCK,
             OWNERSHIP,
             APPROVAL),
     /** A commit of a repository, or a latched value. */

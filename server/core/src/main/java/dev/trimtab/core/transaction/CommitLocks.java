@@ -1,5 +1,6 @@
 package dev.trimtab.core.transaction;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
@@ -21,12 +22,15 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** Locks the targets of a commit that has to be confirmed, and refuses other changes of them. Thread-safe. See ADR 80. */
 final class CommitLocks implements AdmissionCheck {
@@ -61,7 +65,10 @@ final class CommitLocks implements AdmissionCheck {
             return Verdict.ALLOW;
         }
         NavigableSet<TargetId> wanted = wanted(write);
-        List<TargetId> contested = wanted.stream().filter(everLocked::contains).toList();
+        Set<String> ending = command.records().stream().map(RecordChange::key).collect(Collectors.toSet());
+        List<TargetId> contested = wanted.stream()
+                .filter(target -> everLocked.contains(target) && !ending.contains(Confirmation.LOCKS + target.value()))
+                .toList();
         if (write.source().is(Trait.STOPS) && confirmation == null && leavesUndoPossible(write)) {
             return Verdict.ALLOW;
         }
@@ -70,13 +77,28 @@ final class CommitLocks implements AdmissionCheck {
             return Verdict.ALLOW;
         }
         // A lock may be on its way to the log. Then the store refuses this command, and it is checked again.
-        return new Verdict.Allow(
-                confirmation != null
-                        ? lock(write, confirmation, wanted)
-                        : contested.stream()
-                                .map(target -> CommitRecord.locks(store)
-                                        .change(target.value(), Optional.empty(), Optional.empty()))
-                                .toList());
+        NavigableSet<TargetId> locked = confirmation == null ? new TreeSet<>() : lockable(write, wanted);
+        List<RecordChange> records =
+                new ArrayList<>(confirmation == null ? List.of() : lock(write, confirmation, locked));
+        contested.stream()
+                .filter(target -> !locked.contains(target))
+                .map(target -> CommitRecord.locks(store).change(target.value(), Optional.empty(), Optional.empty()))
+                .forEach(records::add);
+        return new Verdict.Allow(records);
+    }
+
+    /** A target that gets only the renderer's output is locked only by an author who may write to it. Others share it. */
+    private NavigableSet<TargetId> lockable(Write write, NavigableSet<TargetId> wanted) {
+        NavigableSet<TargetId> locked = new TreeSet<>(wanted);
+        write.parts().forEach((target, part) -> {
+            if (part.change().isOnlyRendered()
+                    && !authorizer
+                            .decide(write.command().principal(), Action.WRITE, target)
+                            .allowsAnything()) {
+                locked.remove(target);
+            }
+        });
+        return locked.isEmpty() ? wanted : locked;
     }
 
     /** A stop passes a lock, unless the waiting commit has changed the same place: it could then not be undone. */
@@ -129,8 +151,20 @@ final class CommitLocks implements AdmissionCheck {
         Instant deadline = write.time().plus(confirmation.within());
         Set<TargetId> unchanged = Sets.difference(
                 wanted, Sets.union(write.parts().keySet(), write.modelChanges().keySet()));
+        Map<TargetId, Long> unlocked = Map.copyOf(Maps.transformValues(
+                Maps.filterKeys(write.parts(), target -> !wanted.contains(target)),
+                other -> other.baseSnapshot().nextRevision().value()));
         return new CommitRecord(
-                        confirmation.id(), author, write.time(), deadline, anchor, revision, wanted, unchanged, null)
+                        confirmation.id(),
+                        author,
+                        write.time(),
+                        deadline,
+                        anchor,
+                        revision,
+                        wanted,
+                        unchanged,
+                        unlocked,
+                        null)
                 .creation(store);
     }
 

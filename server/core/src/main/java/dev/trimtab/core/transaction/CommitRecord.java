@@ -16,10 +16,12 @@ import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision what the commit made of the anchor; 0 if it changed nothing
  * @param locked the targets that nobody else may change meanwhile
  * @param unchanged those of them that it only names
+ * @param unlocked the targets that it changes without locking them, each with the revision that it made
  * @param failed null unless its undo has failed
  */
 record CommitRecord(
@@ -44,6 +47,7 @@ record CommitRecord(
         long revision,
         NavigableSet<TargetId> locked,
         Set<TargetId> unchanged,
+        Map<TargetId, Long> unlocked,
         @Nullable FailedUndo failed) {
     private static final Codec<CommitRecord> CODEC = Codec.json(CommitRecord::encode, CommitRecord::decode);
 
@@ -81,12 +85,12 @@ record CommitRecord(
     }
 
     private CommitRecord with(Instant until, @Nullable FailedUndo undo) {
-        return new CommitRecord(id, author, begun, until, anchor, revision, locked, unchanged, undo);
+        return new CommitRecord(id, author, begun, until, anchor, revision, locked, unchanged, unlocked, undo);
     }
 
     /** Whether it changes, adds or removes a target. */
     boolean changes(TargetId target) {
-        return locked.contains(target) && !unchanged.contains(target);
+        return (locked.contains(target) && !unchanged.contains(target)) || unlocked.containsKey(target);
     }
 
     /** Those that lock their targets. */
@@ -151,6 +155,8 @@ record CommitRecord(
                 .put("revision", revision);
         locked.forEach(target -> json.withArrayProperty("locked").add(target.value()));
         unchanged.stream().sorted().map(TargetId::value).forEach(json.putArray("unchanged")::add);
+        new TreeMap<>(unlocked)
+                .forEach((target, made) -> json.withObjectProperty("unlocked").put(target.value(), made));
         if (failed != null) {
             json.putObject("failed").put("transaction", failed.transaction()).put("reason", failed.reason());
         }
@@ -178,6 +184,11 @@ record CommitRecord(
                 json.path("revision").asLong(),
                 locked,
                 unchanged,
+                json.path("unlocked")
+                        .propertyStream()
+                        .collect(Collectors.toMap(
+                                one -> new TargetId(one.getKey()),
+                                one -> one.getValue().asLong())),
                 failed.isMissingNode()
                         ? null
                         : new FailedUndo(

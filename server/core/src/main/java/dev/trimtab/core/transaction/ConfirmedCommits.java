@@ -390,13 +390,21 @@ public final class ConfirmedCommits {
             return false; // somebody has decided on it just now
         } catch (FailureException e) {
             Instant first = last == null ? now : last.first();
-            if (isTransient(e.failure()) && now.isBefore(first.plus(RETRIES_MAX))) {
+            if (e.failure() instanceof Failure.FailedPrecondition && isLockedByAnother(stored.commit())) {
+                retries.put(stored.row().version(), new Retry(e, now, now.plus(RETRY)));
+            } else if (isTransient(e.failure()) && now.isBefore(first.plus(RETRIES_MAX))) {
                 retries.put(stored.row().version(), new Retry(e, first, now.plus(RETRY)));
             } else {
                 giveUp(stored, e);
             }
             return false;
         }
+    }
+
+    /** The undo waits for that lock, which has a deadline of its own. */
+    private boolean isLockedByAnother(CommitRecord commit) {
+        return commit.unlocked().keySet().stream()
+                .anyMatch(target -> CommitRecord.of(target, store).isPresent());
     }
 
     private static boolean isTransient(Failure failure) {

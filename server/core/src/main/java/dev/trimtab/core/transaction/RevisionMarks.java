@@ -17,8 +17,12 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,15 +41,21 @@ public final class RevisionMarks implements AdmissionCheck {
     private final Jumps jumps;
     private final ConfigStore store;
 
-    /** @param cancels whether it takes back the revision before it, which was not confirmed */
-    private record Undo(long revision, boolean cancels) {
+    /**
+     * @param cancels whether it takes back the revision before it, which was locked and not confirmed
+     * @param since the revision of the unconfirmed commit that it takes back, if that did not lock the target; otherwise 0
+     */
+    private record Undo(long revision, boolean cancels, long since) {
         static Undo parse(String line) {
             String[] words = line.split(" ", -1);
-            return new Undo(Long.parseLong(words[0]), words[1].equals("cancel"));
+            return new Undo(
+                    Long.parseLong(words[0]),
+                    words[1].equals("cancel"),
+                    words.length > 2 ? Long.parseLong(words[2]) : 0);
         }
 
         String line() {
-            return revision + (cancels ? " cancel" : " undo");
+            return revision + (cancels ? " cancel" : " undo") + (since > 0 ? " " + since : "");
         }
     }
 
@@ -68,11 +78,20 @@ public final class RevisionMarks implements AdmissionCheck {
             return Verdict.ALLOW;
         }
         boolean cancels = write.source().is(Trait.ENDS_PENDING_COMMIT);
+        Set<String> removed =
+                write.command().records().stream().map(RecordChange::key).collect(Collectors.toSet());
+        Map<TargetId, Long> unlocked = new HashMap<>();
+        CommitRecord.all(store).stream()
+                .filter(stored -> removed.contains(stored.row().record().key()))
+                .forEach(stored -> unlocked.putAll(stored.commit().unlocked()));
         return new Verdict.Allow(write.parts().entrySet().stream()
                 .filter(part -> !targets.backends(part.getKey()).isEmpty())
-                .map(part -> add(
-                        part.getKey(),
-                        new Undo(part.getValue().change().revision().value(), cancels)))
+                .map(part -> {
+                    long since = unlocked.getOrDefault(part.getKey(), 0L);
+                    return add(
+                            part.getKey(),
+                            new Undo(part.getValue().change().revision().value(), cancels && since == 0, since));
+                })
                 .toList());
     }
 
@@ -105,7 +124,19 @@ public final class RevisionMarks implements AdmissionCheck {
                 || (failedUndos(target).anyMatch(failed -> isNewest(target, failed)) && isNewest(target, revision));
         List<Undo> undos = undos(target);
         long next = jumps.revisions(target).next(revision.value());
-        return isPending || isForgotten(undos, revision) || undos.contains(new Undo(next, true));
+        return isPending || isForgotten(undos, revision) || undos.contains(new Undo(next, true, 0));
+    }
+
+    /** As {@link #isUnconfirmed}, and also if the revision has the change of such a commit that did not lock the target. */
+    public boolean hasUnconfirmed(TargetId target, Revision revision) {
+        return Stream.concat(CommitRecord.all(store).stream(), CommitRecord.failed(store).stream())
+                        .anyMatch(stored ->
+                                stored.commit().unlocked().getOrDefault(target, Long.MAX_VALUE) <= revision.value())
+                || isUnconfirmed(target, revision)
+                || undos(target).stream()
+                        .anyMatch(undo -> undo.since() > 0
+                                && undo.since() <= revision.value()
+                                && revision.value() < undo.revision());
     }
 
     /** The deadline of the commit that has changed a target and locks it, unless the target is past this revision. */
@@ -130,16 +161,14 @@ public final class RevisionMarks implements AdmissionCheck {
     private Stream<CommitRecord.FailedUndo> failedUndos(TargetId target) {
         return CommitRecord.failed(store).stream()
                 .map(CommitRecord.Stored::commit)
-                .filter(commit -> commit.changes(target))
+                .filter(commit -> commit.changes(target) && commit.locked().contains(target))
                 .map(commit -> requireNonNull(commit.failed()));
     }
 
     /** Whether a commit that changes, adds or removes the target waits for its confirmation. */
     public boolean isPending(TargetId target) {
-        return CommitRecord.of(target, store)
-                        .filter(stored -> stored.commit().changes(target))
-                        .isPresent()
-                || failedUndos(target).findAny().isPresent();
+        return Stream.concat(CommitRecord.all(store).stream(), CommitRecord.failed(store).stream())
+                .anyMatch(stored -> stored.commit().changes(target));
     }
 
     private static boolean isForgotten(List<Undo> undos, Revision after) {

@@ -16,6 +16,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
@@ -23,6 +24,7 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithV
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
+import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
 /** Looks nodes up in a configuration whose model may not have them. */
 public final class Nodes {
@@ -99,16 +101,36 @@ public final class Nodes {
     }
 
     /** A configuration with some edits, which is only for a device. */
-    static TargetSnapshot edited(TargetSnapshot configuration, List<Edit> edits) {
+    public static TargetSnapshot edited(TargetSnapshot configuration, List<Edit> edits) {
         return edits.isEmpty()
                 ? configuration
-                : new TargetSnapshot(
+                : with(configuration, TreeEdits.applied(configuration.intended(), configuration.model(), edits));
+    }
+
+    static TargetSnapshot with(TargetSnapshot configuration, DataTreeSnapshot tree) {
+        return new TargetSnapshot(
                         configuration.target(),
                         configuration.served(),
                         configuration.revision(),
                         configuration.transaction(),
                         configuration.time(),
-                        TreeEdits.applied(configuration.intended(), configuration.model(), edits));
+                        tree)
+                .with(configuration.renderState());
+    }
+
+    /** The nearest list entry or container with presence above a node. */
+    public static Optional<Instance> entityAround(LoadedModel model, Path node) {
+        return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
+                .skip(1)
+                .filter(path -> !path.hasWildcard() && isKnown(model, path))
+                .map(path -> PathResolver.logged(model, path))
+                .filter(Nodes::isEntity)
+                .findFirst();
+    }
+
+    /** Whether two paths are the same, or one lies below the other. */
+    public static boolean overlap(Path one, Path other) {
+        return one.isRoot() || other.isRoot() || isWithin(one, other) || isWithin(other, one);
     }
 
     /** The list of an entry. */

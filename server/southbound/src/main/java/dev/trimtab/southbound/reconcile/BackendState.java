@@ -26,6 +26,10 @@ final class BackendState {
     @Nullable
     Evidence evidence;
 
+    /** The evidence of the parts of a revision that the device has confirmed so far; null unless its result is still to be recorded. */
+    @Nullable
+    Evidence ofParts;
+
     void confirmed(TargetSnapshot configuration) {
         applied = configuration;
         hasRefused = false;

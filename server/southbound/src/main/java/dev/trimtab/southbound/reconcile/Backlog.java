@@ -152,6 +152,11 @@ public final class Backlog {
         return new Waiting(List.copyOf(steps), newest, forgotten != null, asked > answered);
     }
 
+    /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */
+    synchronized void resent() {
+        answered = seen;
+    }
+
     /** Drops what was confirmed: every change up to {@code revision}; what came since {@link #waiting} was asked still waits. */
     synchronized void confirmed(Revision revision) {
         answered = seen;

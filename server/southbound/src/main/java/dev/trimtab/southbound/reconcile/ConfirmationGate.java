@@ -40,7 +40,7 @@ final class ConfirmationGate {
         return Optional.of(new BackendChange.Marks(
                 EffectQuery.name(next),
                 marks.hasUndo(next.target(), from, next.revision()),
-                backend.features().hasEffects() && marks.isUnconfirmed(next.target(), next.revision()),
+                backend.features().hasEffects() && marks.hasUnconfirmed(next.target(), next.revision()),
                 next.revision().value()));
     }
 
@@ -79,6 +79,6 @@ final class ConfirmationGate {
     /** Whether the adapter defers effects for a commit that has been confirmed since. */
     boolean owesConfirmation() {
         TargetSnapshot sent = deferring;
-        return sent != null && !marks.isUnconfirmed(sent.target(), sent.revision());
+        return sent != null && !marks.hasUnconfirmed(sent.target(), sent.revision());
     }
 }

@@ -7,9 +7,11 @@ import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a device showed of a change that it had confirmed.
@@ -21,10 +23,18 @@ import java.util.function.Predicate;
 record Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
     static final Evidence NONE = new Evidence(List.of(), List.of(), Map.of());
 
+    Evidence and(Evidence later) {
+        Map<Path, LeftBehind> all = new LinkedHashMap<>(leftBehind);
+        all.putAll(later.leftBehind);
+        return new Evidence(
+                Stream.concat(differing.stream(), later.differing.stream()).toList(),
+                Stream.concat(unknown.stream(), later.unknown.stream()).toList(),
+                all);
+    }
+
     /** The part that is about the edits of one transaction. */
     Evidence about(List<Path> touched) {
-        Predicate<Path> isTouched = node -> touched.stream()
-                .anyMatch(edit -> edit.isRoot() || Nodes.isWithin(node, edit) || Nodes.isWithin(edit, node));
+        Predicate<Path> isTouched = node -> touched.stream().anyMatch(edit -> Nodes.overlap(node, edit));
         return new Evidence(
                 differing.stream().filter(isTouched).toList(),
                 unknown.stream().filter(isTouched).toList(),

@@ -5,7 +5,6 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
@@ -179,7 +178,7 @@ final class ReadBack {
                         present.foreign().stream()
                                 .filter(node -> ChangedPaths.isWithin(node.path(), places))
                                 .map(node -> Fact.of(Kind.ADDED, node.path(), node.value())))
-                .filter(fact -> entryAround(intended.model(), fact.path())
+                .filter(fact -> Nodes.entityAround(intended.model(), fact.path())
                         .filter(entry -> intended.read(entry.id()).isPresent()
                                 && !earlier.configures(entry, backend.readsExactly())
                                 && !earlier.isUnreadable(entry.path()))
@@ -188,19 +187,9 @@ final class ReadBack {
     }
 
     private static boolean isInOurEntry(TargetSnapshot intended, Path node) {
-        return entryAround(intended.model(), node)
+        return Nodes.entityAround(intended.model(), node)
                 .flatMap(entry -> intended.read(entry.id()))
                 .isPresent();
-    }
-
-    /** The nearest list entry or container with presence above a node. */
-    private static Optional<Instance> entryAround(LoadedModel model, Path node) {
-        return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
-                .skip(1)
-                .filter(path -> !path.hasWildcard() && Nodes.isKnown(model, path))
-                .map(path -> PathResolver.logged(model, path))
-                .filter(Nodes::isEntity)
-                .findFirst();
     }
 
     private static List<TargetSnapshot> ours(TargetSnapshot intended, Plan plan) {

@@ -13,9 +13,11 @@ import dev.trimtab.southbound.reconcile.ChangePlanner.Plan;
 import dev.trimtab.southbound.state.StateReport;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +42,7 @@ public final class Reconciler implements Runnable {
     private final BackendContext context;
     private final Backend backend;
     private final Backlog backlog;
+    private final SetAside setAside;
     private final long term;
     private final Runnable onApplied;
     private final Runnable checkDrift;
@@ -68,12 +71,14 @@ public final class Reconciler implements Runnable {
             BackendContext context,
             Backend backend,
             Backlog backlog,
+            SetAside setAside,
             long term,
             Runnable onApplied,
             Runnable checkDrift) {
         this.context = context;
         this.backend = backend;
         this.backlog = backlog;
+        this.setAside = setAside;
         this.term = term;
         this.onApplied = onApplied;
         this.checkDrift = checkDrift;
@@ -84,7 +89,7 @@ public final class Reconciler implements Runnable {
         this.gate = new ConfirmationGate(context, backend);
         this.adapterResults = new AdapterResults(context);
         this.deliveries = new Deliveries(context, backend);
-        this.recorder = new ResultRecorder(context, backend, backlog, adapterResults, deliveries);
+        this.recorder = new ResultRecorder(context, backend, backlog, setAside, adapterResults, deliveries);
         this.adapter = new AdapterSession(context, backend, adapterResults);
     }
 
@@ -129,17 +134,21 @@ public final class Reconciler implements Runnable {
             if (!context.correctsDrift()) {
                 state.unverified = "the backend has not been compared since it was connected";
             }
+            setAside.retry();
             adapterResults.lostTrack();
             report.connected();
         }
         Instant now = context.clock().instant();
+        if (setAside.nextRetry().filter(now::isAfter).isPresent()) {
+            setAside.retry();
+        }
         long wait = reconcile(intended, now);
         if (wait == 0 && gate.isDeferring()) {
             wait = CONFIRMATION_POLL.toMillis();
         }
-        long untilDue = context.lateSets()
-                .nextDue(now)
-                .map(due -> Duration.between(now, due).toMillis() + 1)
+        long untilDue = Stream.concat(context.lateSets().nextDue(now).stream(), setAside.nextRetry().stream())
+                .min(Comparator.naturalOrder())
+                .map(due -> Math.max(0, Duration.between(now, due).toMillis()) + 1)
                 .orElse(0L);
         return wait == 0 || untilDue == 0 ? Math.max(wait, untilDue) : Math.min(wait, untilDue);
     }
@@ -149,6 +158,9 @@ public final class Reconciler implements Runnable {
             return follow(timed);
         }
         Backlog.Waiting waiting = backlog.waiting();
+        if (waiting.whole()) {
+            setAside.retry();
+        }
         TargetSnapshot from = state.applied;
         if (from == null
                 || waiting.whole()
@@ -160,6 +172,9 @@ public final class Reconciler implements Runnable {
         // Only up to the backlog: the trees may be ahead of it, and the paths of those changes are not known yet.
         TargetSnapshot to = waiting.newest();
         if (to == null || to.revision().compareTo(from.revision()) <= 0) {
+            if (setAside.hasWork() || state.ofParts != null) {
+                return send(from, waiting, false, now);
+            }
             backlog.confirmed(from.revision());
             return gate.owesConfirmation() ? send(from, waiting, true, now) : 0;
         }
@@ -238,10 +253,15 @@ public final class Reconciler implements Runnable {
                 report.problem(OVERDUE);
                 return CONFIRMATION_POLL.toMillis();
             }
+            if (deadline != null) {
+                setAside.giveUp(); // the device undoes one commit, so the change cannot be sent in parts
+            }
+            boolean comparesAll = !followsSteps || setAside.isActive();
+            intended = setAside.next(intended, state.applied != null && !waiting.whole());
             if (timer != null) {
                 TimedCommit.findRollbacks(context, backend, intended);
             }
-            plan = followsSteps ? planner.following(intended, waiting) : planner.catchingUp(intended, waiting, now);
+            plan = comparesAll ? planner.catchingUp(intended, waiting, now) : planner.following(intended, waiting);
             if (timer != null && deadline != null && !plan.change().isEmpty()) {
                 return sendTimed(new TimedCommit(
                         context, timer, new TimedCommit.Sent(intended, waiting.steps(), plan), deadline));
@@ -260,7 +280,7 @@ public final class Reconciler implements Runnable {
             }
             adapter.afterSet();
         } catch (BackendRefusedException e) {
-            return refused(intended, waiting, e);
+            return refusedOrSetAside(intended, waiting, e);
         } catch (BackendUnavailableException e) {
             return unavailable(e);
         }
@@ -273,10 +293,11 @@ public final class Reconciler implements Runnable {
     }
 
     private void confirmed(TargetSnapshot intended, List<Backlog.Step> steps, Plan plan) throws InterruptedException {
-        boolean isRepeated = context.held()
-                .confirmed()
-                .filter(last -> last.revision().equals(intended.revision()))
-                .isPresent();
+        boolean isRepeated = state.ofParts == null
+                && context.held()
+                        .confirmed()
+                        .filter(last -> last.revision().equals(intended.revision()))
+                        .isPresent();
         state.confirmed(intended);
         context.held().confirmed(intended);
         failures = 0;
@@ -287,6 +308,14 @@ public final class Reconciler implements Runnable {
                 report.leftBehind().keySet().stream()
                         .filter(entry -> !Nodes.at(intended, entry).isEmpty())
                         .toList());
+        recorder.taken(setAside.confirmed(intended.revision()), evidence);
+        evidence = state.ofParts == null ? evidence : state.ofParts.and(evidence);
+        state.ofParts = setAside.isSearching() ? evidence : null;
+        if (state.ofParts != null) {
+            backlog.resent();
+            backlog.signal();
+            return;
+        }
         if (!state.unverified.isEmpty()) {
             report.unverified(state.unverified);
             state.unverified = "";
@@ -309,6 +338,23 @@ public final class Reconciler implements Runnable {
      */
     private boolean keepsPartOfRefused() throws BackendUnavailableException {
         return state.hasRefused && planner.isAdapter();
+    }
+
+    /** The refusal of a confirmed commit stands as a whole, and so does an adapter's: it tells by itself what has arrived. */
+    private long refusedOrSetAside(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)
+            throws InterruptedException {
+        try {
+            if (!planner.isAdapter()
+                    && TimedCommit.deadline(context, intended).isEmpty()
+                    && setAside.refused(intended, waiting.steps(), reason(refusal))) {
+                context.held().refused();
+                backlog.signal();
+                return 0;
+            }
+        } catch (BackendUnavailableException e) {
+            return unavailable(e);
+        }
+        return refused(intended, waiting, refusal);
     }
 
     private long refused(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)

@@ -129,6 +129,7 @@ public final class Releases implements AutoCloseable {
             if (last != null) {
                 adapters.rows(AdapterRecord.prefix(target)).forEach(stored -> recordRemoval(stored, last));
                 PriorValues.remove(store, target);
+                SetAsideRecord.remove(store, target);
                 DeviceMemory.remove(store, target);
                 unrecorded.remove(target);
             }

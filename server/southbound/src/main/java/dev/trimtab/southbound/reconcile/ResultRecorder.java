@@ -7,6 +7,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.reconcile.ChangePlanner.Plan;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,9 +16,12 @@ final class ResultRecorder {
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
     private static final String UNTIMED = "without a confirmed commit on the device: only the server can undo it";
 
+    private static final String SET_ASIDE = "; the change is set aside, and later ones go on";
+
     private final BackendContext context;
     private final Backend backend;
     private final Backlog backlog;
+    private final SetAside setAside;
     private final AdapterResults adapterResults;
     private final Deliveries deliveries;
     private String whyUntimed = "";
@@ -26,11 +30,13 @@ final class ResultRecorder {
             BackendContext context,
             Backend backend,
             Backlog backlog,
+            SetAside setAside,
             AdapterResults adapterResults,
             Deliveries deliveries) {
         this.context = context;
         this.backend = backend;
         this.backlog = backlog;
+        this.setAside = setAside;
         this.adapterResults = adapterResults;
         this.deliveries = deliveries;
     }
@@ -50,10 +56,24 @@ final class ResultRecorder {
     void resent(TargetSnapshot sent, Evidence evidence) throws InterruptedException {
         if (context.results()
                 .noted(sent.transaction(), context.id())
-                .filter(noted -> !noted.status().isConfirmation())
+                .filter(noted -> !noted.status().isConfirmation() && !noted.isIsolated())
                 .isPresent()) {
             applied(sent, List.of(), evidence);
         }
+    }
+
+    /** A device has taken changes that it had refused. */
+    void taken(List<SetAsideRecord.Entry> entries, Evidence evidence) throws InterruptedException {
+        context.results()
+                .add(entries.stream()
+                        .flatMap(entry -> results(entry, evidence.status(), evidence.remark()))
+                        .toList());
+    }
+
+    private Stream<TargetResult> results(SetAsideRecord.Entry entry, TargetResult.Status status, String message) {
+        return entry.transactions().entrySet().stream()
+                .map(one ->
+                        result(one.getKey(), one.getValue(), status, message).isolated());
     }
 
     /** @param isRepeated whether the backend has confirmed this revision before */
@@ -99,8 +119,16 @@ final class ResultRecorder {
         if (!whyUntimed.isEmpty() && context.marks().isUnconfirmed(context.id().target(), revision)) {
             remark = joined(remark, UNTIMED + " (" + whyUntimed + ")");
         }
-        add(result(sent.transaction(), revision, own.status(), remark)
-                .skipping(Skipped.before(revision, backlog.carriedBy(revision))));
+        Revision first = steps.isEmpty() ? revision : steps.getFirst().revision();
+        Stream<TargetResult> refusals = setAside.entries().stream()
+                .flatMap(entry -> results(entry, TargetResult.Status.REFUSED, entry.reason() + SET_ASIDE))
+                .filter(refusal -> refusal.revision().compareTo(first) >= 0);
+        var confirmation = result(sent.transaction(), revision, own.status(), remark)
+                .skipping(Skipped.before(revision, backlog.carriedBy(revision)));
+        context.results()
+                .add(Stream.concat(Stream.of(confirmation), refusals)
+                        .filter(result -> result.index() > 0)
+                        .toList());
     }
 
     private static String joined(String one, String other) {

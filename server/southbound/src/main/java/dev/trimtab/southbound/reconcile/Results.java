@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.reconcile;
 
-import com.google.common.collect.Lists;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.ResultStore;
@@ -11,6 +10,7 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +35,11 @@ public final class Results implements Controller {
 
     private final ResultStore store;
     private final Outcomes outcomes;
-    private final BlockingQueue<TargetResult> queue = new LinkedBlockingQueue<>(100_000);
+    private final BlockingQueue<List<TargetResult>> queue = new LinkedBlockingQueue<>(100_000);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition recorded = lock.newCondition();
     /** Taken from the queue, and not recorded yet. */
-    private final List<TargetResult> batch = new ArrayList<>();
+    private final List<List<TargetResult>> batch = new ArrayList<>();
 
     private volatile boolean closed;
 
@@ -63,12 +63,10 @@ public final class Results implements Controller {
         return true;
     }
 
-    /** Takes the results; waits while too many are not written yet. */
+    /** Takes results that are recorded together; waits while too many are not written yet. */
     void add(List<TargetResult> results) throws InterruptedException {
-        for (TargetResult result : results) {
-            if (!queue.offer(result)) { // also for a thread that is told to stop
-                queue.put(result);
-            }
+        if (!results.isEmpty() && !queue.offer(results)) { // also for a thread that is told to stop
+            queue.put(results);
         }
     }
 
@@ -128,10 +126,21 @@ public final class Results implements Controller {
                 batch.add(queue.take());
             }
             queue.drainTo(batch, BATCH_MAX - batch.size());
-            record(batch);
+            recordBatch();
             batch.clear();
             tell();
             context.succeeded();
+        }
+    }
+
+    private void recordBatch() {
+        List<TargetResult> some = new ArrayList<>();
+        for (int i = 0; i < batch.size(); i++) {
+            some.addAll(batch.get(i));
+            if (some.size() >= BATCH_MAX || i == batch.size() - 1) {
+                record(List.copyOf(some));
+                some.clear();
+            }
         }
     }
 
@@ -176,7 +185,7 @@ public final class Results implements Controller {
     public void stop() {
         try {
             queue.drainTo(batch);
-            Lists.partition(batch, BATCH_MAX).forEach(this::record);
+            recordBatch();
         } finally {
             closed = true;
             tell();

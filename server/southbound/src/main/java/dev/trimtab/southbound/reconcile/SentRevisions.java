@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ public final class SentRevisions {
     private final BackendId backend;
     private final ResultStore store;
     private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
+    /** The target's own configurations, where the backend got something else of a revision. */
+    private final NavigableMap<Revision, TargetSnapshot> originals = new TreeMap<>();
+
     /** The unanswered revision that {@link #sending} added last; null if it was known before. */
     private @Nullable Revision fresh;
 
@@ -47,6 +51,29 @@ public final class SentRevisions {
 
     public synchronized List<TargetSnapshot> snapshots() {
         return List.copyOf(snapshots.values());
+    }
+
+    /** The target's own configurations at those revisions, for a checkpoint. */
+    synchronized List<TargetSnapshot> originals() {
+        return snapshots.values().stream().map(this::original).toList();
+    }
+
+    synchronized TargetSnapshot original(TargetSnapshot sent) {
+        return originals.getOrDefault(sent.revision(), sent);
+    }
+
+    /** The backend may get something else of this configuration. */
+    synchronized void noteOriginal(TargetSnapshot intended) {
+        originals.keySet().retainAll(snapshots.keySet());
+        originals.put(intended.revision(), intended);
+    }
+
+    /** Replaces the target's own configuration by what the backend got of it, unless that is known already. */
+    synchronized void alter(Revision revision, UnaryOperator<TargetSnapshot> got) {
+        TargetSnapshot original = snapshots.get(revision);
+        if (original != null && originals.putIfAbsent(revision, original) == null) {
+            snapshots.put(revision, got.apply(original));
+        }
     }
 
     /** The configuration that the backend confirmed last; empty if all that it may hold was sent without an answer. */
@@ -109,6 +136,7 @@ public final class SentRevisions {
             snapshots.clear();
             snapshots.put(now.revision(), now);
             confirmed = now.revision();
+            originals.headMap(now.revision()).clear();
         }
     }
 
@@ -138,6 +166,7 @@ public final class SentRevisions {
         ended = true;
         var next = new SentRevisions(backend, store, snapshots.values());
         next.confirmed = confirmed;
+        next.originals.putAll(originals);
         return next;
     }
 }

@@ -74,7 +74,7 @@ public final class SentRevisionsByBackend {
     public synchronized Collection<TargetSnapshot> all() {
         Map<Map.Entry<TargetId, Revision>, TargetSnapshot> all = new LinkedHashMap<>();
         Stream.concat(
-                        held.values().stream().flatMap(one -> one.snapshots().stream()),
+                        held.values().stream().flatMap(one -> one.originals().stream()),
                         replayed.values().stream().flatMap(found -> found.values().stream()))
                 .forEach(snapshot -> all.putIfAbsent(Map.entry(snapshot.target(), snapshot.revision()), snapshot));
         return List.copyOf(all.values());

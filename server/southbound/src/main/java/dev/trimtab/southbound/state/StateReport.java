@@ -43,6 +43,7 @@ public final class StateReport {
     private String progress = "";
 
     private List<SystemHealth> systems = List.of();
+    private List<String> setAside = List.of();
     /** How many the last comparison found. */
     private int differences;
     /** Why it is not known what the backend has; empty while there is evidence. A comparison that begins later clears it. */
@@ -71,6 +72,7 @@ public final class StateReport {
         systems.forEach(system -> edits.add(new Edit.Delete(entry(system), "{}")));
         edits.add(new Edit.Delete(state.child("drift"), "{}"));
         edits.add(new Edit.Delete(state.child("left-behind"), "[]"));
+        edits.add(new Edit.Delete(state.child("set-aside"), "[]"));
         edits.add(new Edit.Delete(state.child("partly-in-effect"), "true"));
         edits.add(new Edit.Delete(state.child("master-arbitration"), "true"));
         report(edits);
@@ -159,6 +161,17 @@ public final class StateReport {
     void partlyInEffect(boolean isPartly) {
         Path leaf = state.child("partly-in-effect");
         put(isPartly ? new Edit.Put(leaf, "true", null) : new Edit.Delete(leaf, "true"));
+    }
+
+    /** The changes of service instances that a device has refused and does not get, a sentence each. */
+    public synchronized void setAside(List<String> changes) {
+        List<String> some = changes.stream().distinct().limit(DIFFERENCES_MAX).toList();
+        if (!some.equals(setAside)) {
+            setAside = some;
+            Path list = state.child("set-aside");
+            put(some.isEmpty() ? new Edit.Delete(list, "[]") : new Edit.Put(list, json(some), null));
+            partlyInEffect(!some.isEmpty());
+        }
     }
 
     /** Whether the backend gets the term with each change. */

@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Transactions with services and the real policy, on a store in memory. {@code acme} and {@code globex} hold instances;
@@ -161,7 +162,7 @@ final class Lab implements AutoCloseable {
     private ServiceRenderer renderer;
 
     Lab() {
-        start();
+        start(_ -> {});
         commit(
                 target("acme", "nets"),
                 target("globex", "nets"),
@@ -175,9 +176,10 @@ final class Lab implements AutoCloseable {
                 new ModelId(name, version), name, List.of(new YangSource(name + ".yang", text, true)))));
     }
 
-    private void start() {
+    private void start(Consumer<Targets> beforeReplay) {
         var models = new Models(SYSTEM, MODELS);
         targets = new Targets(new ChangeFeed(1000));
+        beforeReplay.accept(targets);
         Authorizer authorizer = PolicyAuthorizer.inProcess(targets);
         transactions = new TransactionService(
                 store,
@@ -194,8 +196,12 @@ final class Lab implements AutoCloseable {
 
     /** Another leader takes over, which has nothing but the store. */
     void restart() {
+        restart(_ -> {});
+    }
+
+    void restart(Consumer<Targets> beforeReplay) {
         close();
-        start();
+        start(beforeReplay);
     }
 
     static Operation target(String name, String model, String... labels) {

@@ -233,9 +233,9 @@ class SharingTest {
     }
 
     @Test
-    void aConfirmedCommitLocksTheOutputAndItsAuthorCancelsAllOfIt() {
+    void authorOfAConfirmedCommitCancelsAllOfIt() {
         lab.transactions.commit(new Command(ALICE, List.of(A)).awaiting(new Confirmation("c", Duration.ofHours(1))));
-        assertThat(lab.refusal(put("globex", "/net[name=b]", "{'vlan':10}"))).contains("locked");
+        assertThat(lab.get("core", "/")).isNotEqualTo("{}");
 
         lab.transactions.confirmedCommits().cancel(ALICE, "c", null);
         assertThat(lab.get("core", "/")).isEqualTo("{}");

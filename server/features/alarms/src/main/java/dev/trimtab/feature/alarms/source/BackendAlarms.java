@@ -148,6 +148,14 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
                 unknown.unconnected.add(target);
             }
 
+            if (state.at("set-aside").exists() && !sync.equals("refused")) {
+                findings.raise(finding(
+                        AlarmType.BACKEND_REFUSED,
+                        Severity.MAJOR,
+                        "refuses the change of a service instance",
+                        "it is set aside, and other changes go on"));
+            }
+
             String error = state.text("last-error");
             switch (sync) {
                 case "unreachable" -> {

@@ -1,17 +1,20 @@
 package dev.trimtab.feature.services.status;
 
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
-import dev.trimtab.core.log.ResultStore;
+import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.reconcile.SetAsideRecord;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
@@ -19,7 +22,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 /** Reads how the backends of one target stand. Not thread-safe. */
 final class BackendSync {
     private final Targets targets;
-    private final ResultStore results;
+    private final ConfigStore results;
     private final TargetId target;
     private final Instance state;
     private Standing last = new Standing(Status.PENDING, 0);
@@ -31,7 +34,7 @@ final class BackendSync {
      */
     record Standing(Status status, long applied) {}
 
-    BackendSync(Targets targets, ResultStore results, TargetId target) {
+    BackendSync(Targets targets, ConfigStore results, TargetId target) {
         this.targets = targets;
         this.results = results;
         this.target = target;
@@ -52,6 +55,11 @@ final class BackendSync {
                         .map(this::standing)
                         .orElse(new Standing(Status.PENDING, 0));
         return last;
+    }
+
+    /** The instances whose changes a device has refused, while it takes those of the others. */
+    Set<RenderInput> setAside() {
+        return SetAsideRecord.instances(results, target);
     }
 
     private Standing standing(NormalizedNode node) {

@@ -3,6 +3,7 @@ package dev.trimtab.feature.services.status;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -26,6 +27,7 @@ final class OutputStatus {
     /** The claims on nodes that are overridden or outdated. */
     private final SetMultimap<RenderInput, Claim> unmet = HashMultimap.create();
 
+    private Set<RenderInput> setAside = Set.of();
     private Claims claims = Claims.NONE;
 
     /** @param outdated is told of each instance whose status may have changed */
@@ -89,6 +91,9 @@ final class OutputStatus {
         }
         Status before = backends.last().status();
         BackendSync.Standing now = backends.read();
+        Set<RenderInput> refused = backends.setAside();
+        Sets.symmetricDifference(setAside, refused).forEach(outdated);
+        setAside = refused;
         if (now.status() != before) {
             claims.instances().keySet().forEach(outdated);
         }
@@ -105,7 +110,8 @@ final class OutputStatus {
     }
 
     Status of(RenderInput instance) {
-        Status status = backends.last().status();
+        Status status =
+                setAside.contains(instance) ? Status.REFUSED : backends.last().status();
         if (waiting.containsKey(instance)) {
             return status.orWorse(Status.PENDING);
         }
