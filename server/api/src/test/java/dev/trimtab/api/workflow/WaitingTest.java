@@ -109,6 +109,28 @@ final class WaitingTest {
     }
 
     @Test
+    void aWorkflowFailsWhenADeviceHasTheChangeOtherwise() {
+        server.hasBackends = true;
+        server.put(Configured.ACME, "/traffic-class[traffic-class-id=a]", "{}");
+        var sent = server.targets.require(Configured.ACME).snapshot();
+        server.define(
+                "exact",
+                "do: [{ready: {call: trimtab.require, with: {transaction: %d, within: PT1H}}}]"
+                        .formatted(sent.transaction()));
+        String id = begin("exact");
+
+        server.store.record(List.of(new TargetResult(
+                Configured.ACME,
+                sent.transaction(),
+                sent.revision(),
+                TargetResult.Status.DIFFERS,
+                Instant.now(),
+                TargetResult.NOT_AS_SENT + "the order")));
+
+        assertThat(String.valueOf(end(id, State.Status.FAILED).problem())).contains("differs", "the order");
+    }
+
+    @Test
     void whoeverListensAtWhatIsNoPathIsToldSo() {
         server.define("wrong", """
             do: [{hear: {listen: {to: {one: {with: {type: dev.trimtab.change, path: '${ "/site[" }'}}}}, timeout: {after: PT1H}}}]

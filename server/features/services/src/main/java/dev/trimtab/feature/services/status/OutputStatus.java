@@ -110,8 +110,10 @@ final class OutputStatus {
     }
 
     Status of(RenderInput instance) {
-        Status status =
-                setAside.contains(instance) ? Status.REFUSED : backends.last().status();
+        Status status = backends.last().status();
+        if (setAside.contains(instance) && status != Status.UNREACHABLE) {
+            return Status.REFUSED;
+        }
         if (waiting.containsKey(instance)) {
             return status.orWorse(Status.PENDING);
         }
