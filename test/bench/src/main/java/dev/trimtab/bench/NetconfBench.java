@@ -70,6 +70,7 @@ record NetconfBench(Path folder) {
                 try (Netconfd device = device(home, entries);
                         NetconfConnector connector = connector(device, model)) {
                     show.accept(change(device, connector, entries));
+                    show.accept(readBack(device, connector, entries));
                     if (entries == 10) {
                         idle(device, connector).forEach(show);
                     }
@@ -126,8 +127,46 @@ record NetconfBench(Path folder) {
         return backend;
     }
 
-    /** The first half of the changes warms up. */
+    @FunctionalInterface
+    private interface Ours {
+        void run(Backend backend) throws BackendRefusedException, BackendUnavailableException;
+    }
+
     private static Row change(Netconfd device, NetconfConnector connector, int entries)
+            throws IOException, InterruptedException, BackendRefusedException, BackendUnavailableException {
+        var change = new BackendChange(
+                1, List.of(), List.of(), List.of(new BackendChange.Update(LEAF, "2".getBytes(UTF_8))));
+        return inTurns(
+                "netconf.leaf." + entries,
+                "lock, edit one leaf among " + entries + " entries, commit, unlock",
+                device,
+                connector,
+                backend -> backend.set(change),
+                Ncclient.LOCK,
+                Ncclient.edit("candidate", "<cell><id>5</id><share>1</share></cell>"),
+                "<commit/>",
+                Ncclient.UNLOCK);
+    }
+
+    private static Row readBack(Netconfd device, NetconfConnector connector, int entries)
+            throws IOException, InterruptedException, BackendRefusedException, BackendUnavailableException {
+        return inTurns(
+                "netconf.readback." + entries,
+                "read that leaf back among " + entries + " entries, beside one get-config",
+                device,
+                connector,
+                backend -> {
+                    if (backend.read(List.of(LEAF)).isEmpty()) {
+                        throw new IllegalStateException("the device does not show the leaf");
+                    }
+                },
+                "<get-config><source><running/></source><filter type=\"subtree\"><radio xmlns=\"urn:example:radio\">"
+                        + "<cell><id>5</id><share/></cell></radio></filter></get-config>");
+    }
+
+    /** The first half of the turns warms up. */
+    private static Row inTurns(
+            String name, String workload, Netconfd device, NetconfConnector connector, Ours exchange, String... ofPeer)
             throws IOException, InterruptedException, BackendRefusedException, BackendUnavailableException {
         long[] ours = new long[CHANGES];
         long[] theirs = new long[CHANGES];
@@ -137,14 +176,9 @@ record NetconfBench(Path folder) {
             for (long first = System.nanoTime();
                     count < CHANGES_MIN || (count < CHANGES && System.nanoTime() - first < TIME.toNanos());
                     count++) {
-                theirs[count] = peer.run(
-                        Ncclient.LOCK,
-                        Ncclient.edit("candidate", "<cell><id>5</id><share>1</share></cell>"),
-                        "<commit/>",
-                        Ncclient.UNLOCK);
+                theirs[count] = peer.run(ofPeer);
                 long begun = System.nanoTime();
-                backend.set(new BackendChange(
-                        1, List.of(), List.of(), List.of(new BackendChange.Update(LEAF, "2".getBytes(UTF_8)))));
+                exchange.run(backend);
                 ours[count] = System.nanoTime() - begun;
             }
             if (!peer.read("running", "//share").equals(List.of("2"))) {
@@ -158,8 +192,8 @@ record NetconfBench(Path folder) {
                         .toNanos()
                 / 1e6;
         return new Row(
-                "netconf.leaf." + entries,
-                "lock, edit one leaf among " + entries + " entries, commit, unlock",
+                name,
+                workload,
                 millis,
                 "ms",
                 times,
