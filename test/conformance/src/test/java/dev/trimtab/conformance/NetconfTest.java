@@ -133,7 +133,9 @@ class NetconfTest {
                         .findValuesAsText("file-name"))
                 .containsExactly("radio-limits@2026-12-28.yang", "radio@2026-12-28.yang");
         assertThat(succeeds(trimtab.run("models", "update", name, "--version", "1.1.0", "--implement", "radio")))
-                .contains("- /toaster", "migrate " + name + " --to 1.1.0");
+                .contains("migrate " + name + " --to 1.1.0");
+        assertThat(send("GET", "/api/v1/models/own/1.1.0", "").path("modules").findValuesAsText("name"))
+                .containsExactly("radio", "radio-limits");
         assertThat(send("GET", "/api/v1/targets/" + name, "").path("version").asText())
                 .isEqualTo("1.0.0");
     }
