@@ -249,7 +249,7 @@ class ReadBackTest {
     void onlyAMarkedLeafMayHaveAnotherForm(String marker, Status expected) throws InterruptedException {
         add(marker.equals("setting") ? "'drift':'report','hashed-path':['/login/key']" : "'drift':'report'");
         device().habits = new Backend.Habits(
-                true, leaf -> marker.equals("profile") && leaf.name().equals("key"));
+                _ -> true, leaf -> marker.equals("profile") && leaf.name().equals("key"));
         hashes("/login/key");
 
         assertThat(outcome(update("/login/key", "'plain'")).status()).isEqualTo(expected);
@@ -325,7 +325,7 @@ class ReadBackTest {
     @Test
     void hiddenLeafThatTheProfileCannotRemoveIsLeftBehind() throws InterruptedException {
         add("'drift':'report'");
-        device().habits = new Backend.Habits(false, _ -> false);
+        device().habits = new Backend.Habits(_ -> false, _ -> false);
         device().hidden.add("/login/key");
         outcome(update("/login/key", "'k'"));
 

@@ -107,11 +107,11 @@ public interface Backend extends AutoCloseable {
     /**
      * What the device's profile says about its configuration.
      *
-     * @param removesUnseen whether a delete removes a node that the device does not show
+     * @param removesUnseen whether a delete removes such a node if the device does not show it
      * @param hashes whether the device stores the value of a leaf in another form, although the model does not say so
      */
-    record Habits(boolean removesUnseen, Predicate<SchemaNode> hashes) {
-        public static final Habits STANDARD = new Habits(true, _ -> false);
+    record Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes) {
+        public static final Habits STANDARD = new Habits(_ -> true, _ -> false);
     }
 
     /** The habits in this session. Does not block. */

@@ -94,13 +94,15 @@ final class ReadBack {
 
     Evidence after(TargetSnapshot intended, Plan plan, Before before) throws BackendUnavailableException {
         Map<Path, LeftBehind> leftBehind = new LinkedHashMap<>(plan.leftBehind());
-        if (!backend.habits().removesUnseen()) {
-            plan.removed().stream()
-                    .filter(path -> leftBehind.keySet().stream().noneMatch(entry -> entry.contains(path)))
-                    .filter(path -> memory.hides(path) || memory.knows(Kind.HASHED, path, null))
-                    .toList()
-                    .forEach(path -> leftBehind.put(path, LeftBehind.NOT_SHOWN));
-        }
+        plan.removed().stream()
+                .filter(path -> memory.hides(path) || memory.knows(Kind.HASHED, path, null))
+                .filter(path -> plan.leftBehind().keySet().stream().noneMatch(entry -> entry.contains(path)))
+                .filter(path -> intended.model()
+                        .root()
+                        .descendant(path)
+                        .filter(backend.habits().removesUnseen())
+                        .isEmpty())
+                .forEach(path -> leftBehind.put(path, LeftBehind.NOT_SHOWN));
         PresentTree present = read(() -> tree(new DeviceReads(backend), plan.places(), intended, plan))
                 .orElse(null);
         List<Fact> outdated = plan.places().stream()

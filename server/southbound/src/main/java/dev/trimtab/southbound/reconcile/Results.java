@@ -10,7 +10,6 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -34,7 +34,9 @@ final class Editor {
 
     Backend.Habits habits() {
         Set<String> hashed = session.profile().hashedLeaves();
-        return new Backend.Habits(style.hidden() != EditStyle.Hidden.NOWHERE, leaf -> hashed.contains(leaf.name()));
+        return new Backend.Habits(
+                node -> style.hidden() != EditStyle.Hidden.NOWHERE && !EditPlan.needsValue(node),
+                leaf -> hashed.contains(leaf.name()));
     }
 
     /** Reads the places of a change, if the plan needs them. */

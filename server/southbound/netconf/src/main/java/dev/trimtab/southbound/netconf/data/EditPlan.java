@@ -161,11 +161,15 @@ public final class EditPlan {
     /** Whether a node can be removed without knowing its value or its entries. */
     private boolean canBeNamed(Path path) {
         SchemaNode schema = codec.root().descendant(path).orElseThrow();
-        boolean needsValue = schema.kind() == Kind.LEAF_LIST
-                || (schema.kind() == Kind.LEAF && schema.type().resolved().base() == LeafType.Base.UNION);
         return !path.isRoot()
-                && !needsValue
+                && !needsValue(schema)
                 && path.elements().getLast().keys().size() == schema.keys().size();
+    }
+
+    /** Whether a device can remove a node only if it is told the value. */
+    public static boolean needsValue(SchemaNode schema) {
+        return schema.kind() == Kind.LEAF_LIST
+                || (schema.kind() == Kind.LEAF && schema.type().resolved().base() == LeafType.Base.UNION);
     }
 
     /** The nearest node above that an edit would create by naming it; the root if there is none. */
