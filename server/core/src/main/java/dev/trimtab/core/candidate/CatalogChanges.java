@@ -104,7 +104,7 @@ final class CatalogChanges {
             if (settings.isEmpty()) {
                 trees.find(target).ifPresent(removed::add);
             } else {
-                follow(settings.get(), operations.getOrDefault(target, List.of()));
+                follow(settings.get(), operations.getOrDefault(target, List.of()), after);
             }
         }
         models.removed().forEach(model -> refuseRemovalInUse(model, after));
@@ -121,7 +121,7 @@ final class CatalogChanges {
         }
     }
 
-    private void follow(TargetSettings settings, List<Operation> operations) {
+    private void follow(TargetSettings settings, List<Operation> operations, @Nullable NormalizedNode system) {
         WorkingTree existing = trees.find(settings.target()).orElse(null);
         if (existing != null && existing.served().model().id().equals(settings.model())) {
             return;
@@ -132,7 +132,7 @@ final class CatalogChanges {
         } else if (existing == null || isEmpty(existing)) {
             fresh.put(settings.target(), trees.fresh(settings.target(), served.get()));
         } else {
-            migrate(settings, existing, served.get(), operations);
+            migrate(settings, existing, served.get(), operations, system);
         }
     }
 
@@ -154,7 +154,12 @@ final class CatalogChanges {
     }
 
     /** Gives a configured target another model: a command that replaces the whole configuration brings its own. */
-    private void migrate(TargetSettings settings, WorkingTree existing, ServedModel to, List<Operation> operations) {
+    private void migrate(
+            TargetSettings settings,
+            WorkingTree existing,
+            ServedModel to,
+            List<Operation> operations,
+            @Nullable NormalizedNode system) {
         ModelId from = existing.served().model().id();
         NormalizedNode root = existing.baseSnapshot()
                 .modify()
@@ -165,7 +170,11 @@ final class CatalogChanges {
             begin(existing, to, root, emptyRoot(to), List.of());
             return;
         }
-        Optional<MigrationPath> way = MigrationPath.find(existing.served(), to, served.all(), plugins);
+        Optional<MigrationPath> way = MigrationPath.find(
+                existing.served(),
+                to,
+                served.all(),
+                (one, next) -> plugins.migration(one, next).or(() -> models.migration(one, next, system)));
         if (way.isEmpty()) {
             refuse(settings, "the target is configured with model " + from + ", from which no migrations lead there");
             return;

@@ -2,7 +2,6 @@ package dev.trimtab.core.candidate;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Migration;
 import dev.trimtab.model.ModelId;
@@ -30,25 +29,30 @@ record MigrationPath(List<Leg> legs) {
         }
     }
 
+    /** Finds the direct migration between two models. */
+    interface Migrations {
+        Optional<Migration> find(ModelId from, ModelId to);
+    }
+
     MigrationPath {
         legs = List.copyOf(legs);
     }
 
     /**
-     * The fewest migrations that plugins bring and that lead to the model; of several such ways the one through the first models of
+     * The fewest migrations that lead to the model; of several such ways the one through the first models of
      * {@code served}. Without one, versions of one model need none.
      *
      * @param served the models that may be on the way
      * @return empty if there is no way
      */
     static Optional<MigrationPath> find(
-            ServedModel from, ServedModel to, Collection<ServedModel> served, Plugins plugins) {
+            ServedModel from, ServedModel to, Collection<ServedModel> served, Migrations migrations) {
         Map<ModelId, Leg> arrivals = new HashMap<>();
         Queue<ServedModel> reached = new ArrayDeque<>(List.of(from));
         while (!reached.isEmpty() && !arrivals.containsKey(id(to))) {
             ServedModel at = reached.remove();
-            depart(at, to, arrivals, reached, plugins);
-            served.forEach(next -> depart(at, next, arrivals, reached, plugins));
+            depart(at, to, arrivals, reached, migrations);
+            served.forEach(next -> depart(at, next, arrivals, reached, migrations));
         }
         if (arrivals.containsKey(id(to))) {
             return Optional.of(back(to, from, arrivals));
@@ -59,9 +63,13 @@ record MigrationPath(List<Leg> legs) {
     }
 
     private static void depart(
-            ServedModel at, ServedModel next, Map<ModelId, Leg> arrivals, Queue<ServedModel> reached, Plugins plugins) {
+            ServedModel at,
+            ServedModel next,
+            Map<ModelId, Leg> arrivals,
+            Queue<ServedModel> reached,
+            Migrations migrations) {
         if (!arrivals.containsKey(id(next))) {
-            plugins.migration(id(at), id(next)).ifPresent(migration -> {
+            migrations.find(id(at), id(next)).ifPresent(migration -> {
                 arrivals.put(id(next), new Leg(at, next, Optional.of(migration)));
                 reached.add(next);
             });

@@ -7,6 +7,7 @@ import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.yang.LoadChecks;
+import dev.trimtab.model.Migration;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
@@ -132,6 +133,11 @@ public final class ModelChanges {
     public Optional<ServedModel> find(ModelId id) {
         Optional<Added> change = changed.get(id);
         return change == null ? models.find(id) : change.map(Added::served);
+    }
+
+    /** The migration that a model's entry in this tree of {@code system} declares. */
+    Optional<Migration> migration(ModelId from, ModelId to, @Nullable NormalizedNode system) {
+        return catalog.migration(from, to, system);
     }
 
     /** All models that will be served once the candidate is committed. */

@@ -50,7 +50,7 @@ public final class OtherVersion {
     }
 
     private static Optional<MigrationPath> declared(ServedModel from, ServedModel to, Models models, Plugins plugins) {
-        return MigrationPath.find(from, to, models.all(), plugins)
+        return MigrationPath.find(from, to, models.all(), plugins::migration)
                 .filter(way -> way.legs().getFirst().migration().isPresent());
     }
 

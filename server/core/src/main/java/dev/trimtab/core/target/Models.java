@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe: a reader sees all models of one moment and takes no lock. The transaction service alone adds and removes.
  */
 public final class Models {
-    private static final Comparator<ModelId> ORDER =
+    /** By name, then from the oldest version to the newest. */
+    public static final Comparator<ModelId> ORDER =
             Comparator.comparing(ModelId::name).thenComparing(Models::numbers, Models::compareNumbers);
 
     private final ServedModel system;

@@ -2,8 +2,12 @@ package dev.trimtab.core.target.catalog;
 
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.PluginSettings;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.Migration;
+import dev.trimtab.model.MigrationPlan;
+import dev.trimtab.model.MigrationRule;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
@@ -68,6 +72,32 @@ public final class ModelCatalog {
     /** One model's entry, which satisfies the constraints of the system model; empty where it has none. */
     public Optional<ModelSettings> find(ModelId id, @Nullable NormalizedNode root) {
         return list.find(keys(id), root).map(leaves -> new ModelSettings(description(id, leaves), plugin(leaves)));
+    }
+
+    /** The migration that the entry of the newer version declares with {@code move}; empty if it has none for the other one. */
+    public Optional<Migration> migration(ModelId from, ModelId to, @Nullable NormalizedNode root) {
+        if (!from.name().equals(to.name())) {
+            return Optional.empty();
+        }
+        List<MigrationRule> moves = new ArrayList<>();
+        list.find(keys(to), root).orElse(Map.of()).forEach((path, values) -> {
+            PathElement entry = path.elements().getFirst();
+            if (entry.name().equals("move")
+                    && from.version().equals(entry.keys().get("from-version"))
+                    && path.elements().getLast().name().equals("to")) {
+                moves.add(move(Objects.requireNonNull(entry.keys().get("from")), values.getFirst()));
+            }
+        });
+        return moves.isEmpty() ? Optional.empty() : Optional.of(Migration.declared(new MigrationPlan(from, to, moves)));
+    }
+
+    private static MigrationRule move(String from, String to) {
+        try {
+            return new MigrationRule.Move(Path.parse(from), Path.parse(to));
+        } catch (IllegalArgumentException e) {
+            throw new Failure.FailedPrecondition("the move from " + from + " to " + to + " is wrong: " + e.getMessage())
+                    .asException();
+        }
     }
 
     private static ModelDescription description(ModelId id, Map<Path, List<String>> leaves) {

@@ -95,7 +95,7 @@ final class Lab implements AutoCloseable {
               - {leaf: number, pool: 100..199}
             """;
 
-    private static final String NETS = """
+    static final String NETS = """
             module nets {
               yang-version 1.1; namespace "urn:nets"; prefix n;
               import trimtab-service { prefix svc; }
@@ -153,8 +153,13 @@ final class Lab implements AutoCloseable {
             """;
 
     private static final ServedModel SYSTEM = ServedModel.of(SystemModel.load());
-    private static final List<ServedModel> MODELS =
-            List.of(model("nets", "1.0.0", NETS), model("box", "1.0.0", BOX), model("box", "2.0.0", BOX));
+    private static final List<ServedModel> MODELS = List.of(
+            model("nets", "1.0.0", NETS),
+            model("box", "1.0.0", BOX),
+            model("box", "2.0.0", BOX),
+            model("box", "3.0.0", BOX.replace("leaf mtu", "leaf frame")),
+            model("box", "4.0.0", BOX.replace("leaf mtu", "leaf frame")),
+            model("crate", "1.0.0", BOX.replace("box", "crate").replace("leaf mtu", "leaf size")));
 
     final ConfigStore store = ConfigStore.inMemory();
     Targets targets;

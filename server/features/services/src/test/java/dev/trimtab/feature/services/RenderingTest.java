@@ -258,16 +258,4 @@ class RenderingTest {
         assertThat(lab.claims("core").isRenderedOnly(NodeKey.of(Path.parse("/vlan[id=10]"))))
                 .isTrue();
     }
-
-    @Test
-    void aTargetGetsAnotherVersionOnlyWithTheTemplate() {
-        lab.commit(A);
-        Operation version = put("system", "/system/targets/target[name=core]/version", "'2.0.0'");
-        Operation content = put("core", "/", lab.get("core", "/"));
-        assertThat(lab.refusal(version, content)).contains("change the template and the target in one transaction");
-
-        lab.commit(version, content, service("net", TEMPLATE.replace("1.0.0, name: core", "2.0.0, name: core")));
-        lab.commit(delete("acme", "/net"));
-        assertThat(lab.get("core", "/")).isEqualTo("{}");
-    }
 }

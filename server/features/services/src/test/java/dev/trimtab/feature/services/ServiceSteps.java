@@ -65,6 +65,7 @@ public final class ServiceSteps implements Steps {
                 .draw("set $instance/service/adopt true", "delete $instance/service/adopt");
         verbs.verb("service", this::define).draw("service $definition");
         verbs.verb("migrate", this::migrate).draw("migrate $migration");
+        verbs.verb("migrate-alone", step -> world.commit(version(step))).draw("migrate-alone $migration");
         verbs.verb("upgrade", _ -> world.upgrade())
                 .verb("redeploy", this::redeploy)
                 .draw("upgrade", "redeploy $service");
@@ -95,12 +96,16 @@ public final class ServiceSteps implements Steps {
     private void migrate(Step step) {
         String model = "model: " + world.snapshot(step.target()).model().id().name() + ", version: ";
         List<Operation> operations = new ArrayList<>();
-        operations.add(text(TargetCatalog.entry(step.target()).child("version"), step.word(2)));
+        operations.add(version(step));
         for (JsonNode service : world.system("services").path("service")) {
             String template = service.path("template").asText().replaceAll(model + "[0-9.]+", model + step.word(2));
             operations.add(text(definition(service.path("name").asText()).child("template"), template));
         }
         world.commit(operations.toArray(Operation[]::new));
+    }
+
+    private static Operation version(Step step) {
+        return text(TargetCatalog.entry(step.target()).child("version"), step.word(2));
     }
 
     private static Operation text(Path leaf, String text) {

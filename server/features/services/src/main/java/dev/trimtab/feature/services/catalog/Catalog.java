@@ -6,6 +6,7 @@ import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.feature.services.template.Header;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,16 +15,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The services of one configuration of {@code system}. It needs no model. Immutable.
  *
  * @param byTarget the offers that have their instances on a target, or may reach it
+ * @param models those of the targets that offers may reach
  */
 public record Catalog(
         SortedMap<String, Definition> definitions,
         Map<Offer.Id, Offer> offers,
-        ImmutableListMultimap<TargetId, Offer> byTarget) {
+        ImmutableListMultimap<TargetId, Offer> byTarget,
+        Set<ModelId> models) {
 
     static final Catalog EMPTY = of(Collections.emptySortedMap(), List.of());
 
@@ -37,7 +41,15 @@ public record Catalog(
                         .forEach(target -> byTarget.put(target, offer));
             }
         }
-        return new Catalog(definitions, offers, byTarget.build());
+        ImmutableListMultimap<TargetId, Offer> used = byTarget.build();
+        return new Catalog(
+                definitions,
+                offers,
+                used,
+                targets.stream()
+                        .filter(target -> used.containsKey(target.id()))
+                        .map(LabelledTarget::model)
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     private static List<Offer> offers(Definition definition, List<LabelledTarget> targets) {

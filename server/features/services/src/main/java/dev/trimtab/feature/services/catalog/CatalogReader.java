@@ -14,6 +14,7 @@ import dev.trimtab.model.TargetId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -33,10 +34,12 @@ public final class CatalogReader {
             .weakKeys()
             .maximumSize(KEPT)
             .build();
-    private final Cache<SortedMap<String, Definition>, Templates> templates =
+    private final Cache<Compiled, Templates> templates =
             CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(KEPT).build();
 
     record Definitions(List<Definition> services) {}
+
+    private record Compiled(SortedMap<String, Definition> definitions, Set<ModelId> models) {}
 
     public CatalogReader(LoadedModel system) {
         definitions = new SystemSection<>(
@@ -73,10 +76,11 @@ public final class CatalogReader {
     }
 
     public Templates compile(Catalog catalog, Function<ModelId, Optional<ServedModel>> models) {
-        Templates known = templates.getIfPresent(catalog.definitions());
+        var key = new Compiled(catalog.definitions(), catalog.models());
+        Templates known = templates.getIfPresent(key);
         if (known == null || !known.areFor(models)) {
-            known = Templates.of(catalog.definitions().values(), models);
-            templates.put(catalog.definitions(), known);
+            known = Templates.of(catalog, models);
+            templates.put(key, known);
         }
         return known;
     }

@@ -56,10 +56,10 @@ public final class RuleOrder {
                 .forEach(rule -> rule.writes().forEach(node -> writers.put(node, new Name(service, rule)))));
         Map<Name, Set<Name>> inputs = new LinkedHashMap<>();
         templates.forEach((service, template) -> template.rules().forEach(rule -> {
-            Set<Name> before = new LinkedHashSet<>();
+            Set<Name> before =
+                    inputs.computeIfAbsent(new Name(service, rule), _ -> new LinkedHashSet<>()); // of all its variants
             Schemas.line(rule.anchor()).forEach(node -> before.addAll(writers.get(node.node())));
             rule.reads().forEach(read -> before.addAll(writers.get(read.node())));
-            inputs.put(new Name(service, rule), before);
         }));
         return inputs;
     }

@@ -4,7 +4,7 @@ import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.ModelId;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -14,31 +14,38 @@ import java.util.function.Function;
  * The compiled templates of a catalog. Immutable.
  *
  * @param faults why a service has no template; a stored one with a fault claims nothing, so its values stay
+ * @param found the models that were looked up for them
  */
-public record Templates(Map<String, Template> compiled, Map<String, String> faults, RuleOrder order) {
+public record Templates(
+        Map<String, Template> compiled,
+        Map<String, String> faults,
+        RuleOrder order,
+        Map<ModelId, Optional<ServedModel>> found) {
 
-    static Templates of(Collection<Definition> definitions, Function<ModelId, Optional<ServedModel>> models) {
+    static Templates of(Catalog catalog, Function<ModelId, Optional<ServedModel>> models) {
         Map<String, Template> compiled = new TreeMap<>();
         Map<String, String> faults = new TreeMap<>();
-        for (Definition definition : definitions) {
+        Map<ModelId, Optional<ServedModel>> found = new HashMap<>();
+        for (Definition definition : catalog.definitions().values()) {
             try {
-                compiled.put(definition.name(), Template.compile(definition.template(), models));
+                compiled.put(
+                        definition.name(),
+                        Template.compile(
+                                definition.template(), catalog.models(), id -> found.computeIfAbsent(id, models)));
             } catch (DocumentException e) {
                 faults.put(definition.name(), String.valueOf(e.getMessage()));
             }
         }
-        return new Templates(compiled, faults, new RuleOrder(compiled));
+        return new Templates(compiled, faults, new RuleOrder(compiled), found);
     }
 
     public Optional<Template> of(Offer offer) {
         return Optional.ofNullable(compiled.get(offer.definition().name()));
     }
 
-    /** Whether all were compiled, and for these very models. */
+    /** Whether they were compiled for these very models. */
     boolean areFor(Function<ModelId, Optional<ServedModel>> models) {
-        return faults.isEmpty()
-                && compiled.values().stream()
-                        .flatMap(template -> template.models().stream())
-                        .allMatch(model -> models.apply(model.model().id()).equals(Optional.of(model)));
+        return found.entrySet().stream()
+                .allMatch(one -> models.apply(one.getKey()).equals(one.getValue()));
     }
 }

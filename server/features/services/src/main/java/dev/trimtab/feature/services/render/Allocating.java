@@ -48,6 +48,7 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after, R
             after.entries(home, pool.entry(), prefixes).stream()
                     .filter(entry -> value(pool, entry).isEmpty()
                             || (checksNew && !value(pool, entry).equals(earlier.get(Inputs.path(entry)))))
+                    .filter(entry -> new InstanceScope(offer, template, after, entry).use(pool.variant(), ""))
                     .map(entry -> allocation(pool, entry))
                     .sorted(Comparator.comparing(operation -> operation.path().toString()))
                     .forEach(allocations::add);
@@ -70,6 +71,7 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after, R
 
     private Operation allocation(Template.Pool pool, XNode entry) {
         var scope = new InstanceScope(offer, template, after, entry);
+        scope.use(pool.variant(), "");
         Path path = Inputs.path(entry);
         for (XSchema step : wayToLeaf(pool)) {
             path = path.child(PathResolver.pathName(step.node()));

@@ -8,12 +8,14 @@ import com.google.common.collect.Maps;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.xpath.Bindings;
+import dev.trimtab.engine.xpath.EvaluationException;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.feature.services.catalog.LabelledTarget;
 import dev.trimtab.feature.services.catalog.Offer;
 import dev.trimtab.feature.services.template.Expressions;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.feature.services.template.Text;
+import dev.trimtab.feature.services.template.Variant;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The variables and the targets of one instance, for one run of a rule. Not thread-safe. */
@@ -36,6 +39,7 @@ final class InstanceScope implements Bindings {
     private final Map<String, XNode> nodes = new HashMap<>();
     private final Map<String, TargetId> selected = new HashMap<>();
     private final Map<TargetId, XNode> read = new HashMap<>();
+    private Variant variant = Variant.ONLY;
 
     /** @param node the instance, or a node in it */
     InstanceScope(Offer offer, Template template, Inputs inputs, XNode node) {
@@ -62,6 +66,30 @@ final class InstanceScope implements Bindings {
     /** The targets that expressions have read through variables. */
     Set<TargetId> read() {
         return read.keySet();
+    }
+
+    /**
+     * Begins a variant of a rule or a pool. Returns whether it is the one for the targets that the instance reads.
+     *
+     * @param written the target that a rule writes, of which {@link #select} gives only those of the variant
+     */
+    boolean use(Variant next, String written) {
+        variant = next;
+        return next.models().keySet().stream()
+                .allMatch(alias -> alias.equals(written) || next.isFor(alias, modelOf(alias)));
+    }
+
+    /** If it stands for no single target, the first variant has to say so. */
+    private ModelId modelOf(String alias) {
+        Template.Selector selector = requireNonNull(template.targets().get(alias));
+        try {
+            List<LabelledTarget> found = matching(selector, selector.name(), instance);
+            return found.isEmpty()
+                    ? selector.written().getFirst()
+                    : found.getFirst().model();
+        } catch (DocumentException | EvaluationException | RenderException _) {
+            return selector.written().getFirst();
+        }
     }
 
     void bind(String variable, XNode node) {
@@ -109,8 +137,21 @@ final class InstanceScope implements Bindings {
         });
     }
 
-    /** A name that is not set selects nothing, so that a part of a service can be optional. */
+    /** The matching targets that the variant is for. */
     List<TargetId> select(Template.Selector selector, @Nullable Text targetName, XNode context) {
+        List<TargetId> found = matching(selector, targetName, context).stream()
+                .filter(target -> variant.isFor(selector.alias(), target.model()))
+                .map(LabelledTarget::id)
+                .toList();
+        Variant.Misfit misfit = variant.misfit();
+        if (misfit != null && !found.isEmpty()) {
+            throw new DocumentException(misfit.line(), misfit.reason());
+        }
+        return found;
+    }
+
+    /** A name that is not set selects nothing, so that a part of a service can be optional. */
+    private List<LabelledTarget> matching(Template.Selector selector, @Nullable Text targetName, XNode context) {
         Optional<String> wanted = targetName == null ? Optional.empty() : targetName.find(context, this);
         if (targetName != null && wanted.isEmpty()) {
             return List.of();
@@ -118,12 +159,12 @@ final class InstanceScope implements Bindings {
         Map<String, String> labels = selector.labels() == null
                 ? Map.of()
                 : Map.copyOf(Maps.transformValues(selector.labels(), text -> text.require(instance, this)));
-        ModelId model = selector.model().model().id();
+
         List<LabelledTarget> found = wanted
                 .map(this::named)
                 .orElse(offer.reachable().values())
                 .stream()
-                .filter(target -> target.model().name().equals(model.name())
+                .filter(target -> selector.accepts(target.model())
                         && target.labels().entrySet().containsAll(labels.entrySet()))
                 .toList();
         if (found.size() != 1 && (wanted.isPresent() || selector.labels() == null)) {
@@ -133,19 +174,16 @@ final class InstanceScope implements Bindings {
                             + wanted.filter(_ -> read.isEmpty())
                                     .map(one -> " '" + one + "'")
                                     .orElse("")
-                            + " with the model " + model.name() + ", and enterprise "
+                            + " with the model "
+                            + selector.written().stream()
+                                    .map(ModelId::name)
+                                    .distinct()
+                                    .collect(Collectors.joining(" or "))
+                            + ", and enterprise "
                             + offer.home().enterprise()
                             + " may use " + (found.isEmpty() ? "none" : found.size()));
         }
-        for (LabelledTarget target : found) {
-            if (!target.model().equals(model)) {
-                throw new DocumentException(
-                        selector.line(),
-                        "'" + selector.alias() + "' is written for " + model + ", and its target has " + target.model()
-                                + "; change the template and the target in one transaction");
-            }
-        }
-        return found.stream().map(LabelledTarget::id).toList();
+        return found;
     }
 
     private Collection<LabelledTarget> named(String target) {

@@ -191,7 +191,9 @@ final class Rendering {
                         .asException();
             }
             var now = new Inputs(workspace.after());
-            schedule.next().forEach(job -> render(job, now));
+            List<Schedule.Job> jobs = schedule.next();
+            jobs.forEach(this::dropClaims); // all of them first: a claim may pass to another variant of its rule
+            jobs.forEach(job -> render(job, now));
             Map<RenderInput, Boolean> detached = new HashMap<>();
             outputs.values()
                     .forEach(output -> output.apply(
@@ -222,12 +224,15 @@ final class Rendering {
                 .toList();
     }
 
-    private void render(Schedule.Job job, Inputs now) {
+    private void dropClaims(Schedule.Job job) {
         if (job.renderedFrom != null) {
             job.runs(job.renderedFrom)
                     .forEach(run -> run.claimsIfAny()
                             .forEach((target, claim) -> output(target).remove(claim)));
         }
+    }
+
+    private void render(Schedule.Job job, Inputs now) {
         Definition definition = job.offer.definition();
         boolean hasOtherRole = change.changesRole(definition);
         job.runs(now)

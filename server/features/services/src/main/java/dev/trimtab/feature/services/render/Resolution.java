@@ -54,18 +54,27 @@ final class Resolution {
     private final Claims before;
     private final Set<NodeKey> detached;
     private final Set<NodeKey> redeployed;
+    private final Set<NodeKey> moved;
     private Claims after;
 
     /**
      * @param detached the nodes whose values an instance leaves to people
      * @param redeployed the outdated nodes that are to be written
+     * @param moved see {@link MovedValues}
      */
-    Resolution(HandChange hand, Claims before, Claims after, Set<NodeKey> detached, Set<NodeKey> redeployed) {
+    Resolution(
+            HandChange hand,
+            Claims before,
+            Claims after,
+            Set<NodeKey> detached,
+            Set<NodeKey> redeployed,
+            Set<NodeKey> moved) {
         this.hand = hand;
         this.before = before;
         this.after = after;
         this.detached = detached;
         this.redeployed = redeployed;
+        this.moved = moved;
     }
 
     Claims claims() {
@@ -102,7 +111,7 @@ final class Resolution {
             this.isEdited = old != null && !Objects.equals(value, slot.valueIn(hand.before()));
             this.isOverridden = before.overridden().contains(key);
             if (old == null) {
-                owner = value == null || isOnlyOnTheWay(slot) ? Owner.NOBODY : Owner.PERSON;
+                owner = value == null || moved.contains(key) || isOnlyOnTheWay(slot) ? Owner.NOBODY : Owner.PERSON;
             } else if (before.userOwned().contains(key)) {
                 owner = wasAdopted(key) ? Owner.ADOPTED : Owner.SHARED;
             } else {

@@ -57,7 +57,7 @@ final class RuleRun {
 
     private ListMultimap<TargetId, Claim> claims(boolean isActive) {
         try {
-            if (isActive) {
+            if (isActive && scope.use(rule.variant(), rule.target().selector().alias())) {
                 scope.bind(rule.variable(), anchor);
                 run(rule.steps(), anchor, scope.name().target());
             }

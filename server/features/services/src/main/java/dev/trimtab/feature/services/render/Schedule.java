@@ -9,6 +9,7 @@ import dev.trimtab.feature.services.catalog.Templates;
 import dev.trimtab.feature.services.template.Rule;
 import dev.trimtab.feature.services.template.Schemas;
 import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.feature.services.template.Variant;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -28,7 +29,7 @@ final class Schedule {
     private final Map<Key, Job> jobs = new LinkedHashMap<>();
     private final Inputs before;
 
-    private record Key(Offer.Id offer, String rule) {}
+    private record Key(Offer.Id offer, String rule, Variant variant) {}
 
     /** One rule of one offer. */
     static final class Job {
@@ -38,7 +39,8 @@ final class Schedule {
         final Set<Prefix> outdated = new LinkedHashSet<>();
 
         /** What its present claims were rendered from; null if it has none. */
-        @Nullable Inputs renderedFrom;
+        @Nullable
+        Inputs renderedFrom;
 
         private Job(Offer offer, Template template, Rule rule, Inputs renderedFrom) {
             this.offer = offer;
@@ -114,7 +116,8 @@ final class Schedule {
     }
 
     private Job job(Offer offer, Template template, Rule rule) {
-        return jobs.computeIfAbsent(new Key(offer.id(), rule.name()), _ -> new Job(offer, template, rule, before));
+        return jobs.computeIfAbsent(
+                new Key(offer.id(), rule.name(), rule.variant()), _ -> new Job(offer, template, rule, before));
     }
 
     /** The jobs with work whose inputs no other such job can change. */

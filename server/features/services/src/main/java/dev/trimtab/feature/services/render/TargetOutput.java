@@ -102,13 +102,20 @@ final class TargetOutput {
         SortedSet<NodeKey> touched = new TreeSet<>(redeployed);
         Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within))
                 .forEach(claim -> touched.add(claim.node()));
-        var resolution = new Resolution(hand, before, claims(), detached(isDetached), redeployed);
+        var resolution = new Resolution(hand, before, claims(), detached(isDetached), redeployed, moved(hand.model()));
         touched.forEach(resolution::decide);
         var writer = new OutputWriter(hand, resolution);
         if (writer.hasWork() || applied != null) {
             workspace.draft(target).setOutput(writer);
         }
         applied = new Applied(hand, touched, resolution, writer);
+    }
+
+    private Set<NodeKey> moved(LoadedModel model) {
+        return workspace
+                .before(target)
+                .map(earlier -> new MovedValues(earlier.served().model(), model).among(added, before))
+                .orElse(Set.of());
     }
 
     private Claims claims() {

@@ -61,6 +61,7 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
         List<String> allocated = template.stream()
                 .flatMap(one -> one.pools().stream())
                 .map(pool -> pool.leaf().node().path().toString().substring(list.length() + 1))
+                .distinct()
                 .toList();
         List<ServiceOfferDto> offers = new ArrayList<>();
         visible.offers(definition).forEach(offer -> {

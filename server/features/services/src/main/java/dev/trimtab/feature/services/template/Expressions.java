@@ -48,6 +48,10 @@ public final class Expressions {
         return variables.used().contains(variable);
     }
 
+    Set<String> used() {
+        return variables.used();
+    }
+
     Set<Place> reads() {
         return reads;
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.template;
 
+import com.google.common.collect.Iterables;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.TemplateExpression;
 import dev.trimtab.engine.xpath.XSchema;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param reads everything that its output depends on, but the existence of the anchor's entry
  * @param readsTargets whether it reads targets through their variables
  * @param writes the nodes that it may claim, and their keys
+ * @param variables those that its expressions use
  */
 public record Rule(
         String name,
@@ -26,7 +28,17 @@ public record Rule(
         Output output,
         Set<Read> reads,
         boolean readsTargets,
-        Set<SchemaNode> writes) {
+        Set<SchemaNode> writes,
+        Set<String> variables,
+        Variant variant) {
+    Rule with(Variant other) {
+        return new Rule(name, line, anchor, variable, steps, output, reads, readsTargets, writes, variables, other);
+    }
+
+    /** The target that it writes. */
+    public OnTargets target() {
+        return Iterables.getOnlyElement(Iterables.filter(steps, OnTargets.class));
+    }
 
     /** What happens before the output is made. */
     public sealed interface Step {}

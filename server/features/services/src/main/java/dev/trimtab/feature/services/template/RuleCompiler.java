@@ -44,6 +44,8 @@ final class RuleCompiler {
                 "error-message",
                 "target",
                 "target-name",
+                "model",
+                "version",
                 "path",
                 "value",
                 "priority",
@@ -89,7 +91,17 @@ final class RuleCompiler {
         });
         boolean readsTargets = selectors.keySet().stream().anyMatch(expressions::uses);
         return new Rule(
-                name, rule.line(), anchor, variable, steps, output, reads(places), readsTargets, shapes.writes());
+                name,
+                rule.line(),
+                anchor,
+                variable,
+                steps,
+                output,
+                reads(places),
+                readsTargets,
+                shapes.writes(),
+                expressions.used(),
+                Variant.ONLY);
     }
 
     private Rule.Output output(ShapeCompiler compiler) {

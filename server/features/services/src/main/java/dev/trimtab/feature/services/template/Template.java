@@ -4,9 +4,11 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.model.ModelId;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * A template that fits its models. Immutable.
  *
  * @param instances the list whose entries are the instances
- * @param models all that it was compiled for; that of the instances first
+ * @param models those that it names; that of the instances first
+ * @param labels those of the instances' target that it reads
  */
 public record Template(
         Header header,
@@ -23,19 +26,32 @@ public record Template(
         Map<String, Selector> targets,
         List<Pool> pools,
         List<Rule> rules,
-        List<ServedModel> models) {
+        List<ServedModel> models,
+        Set<String> labels) {
 
     /**
      * Chooses targets among those that an instance may use.
      *
+     * @param written the models and versions that the template names
+     * @param model what a rule or a pool is compiled for
      * @param labels null if exactly one target has to match
      */
     public record Selector(
             String alias,
             int line,
+            List<ModelId> written,
             ServedModel model,
             @Nullable Text name,
-            @Nullable Map<String, Text> labels) {}
+            @Nullable Map<String, Text> labels) {
+        /** Whether it stands for targets of this model, in any version. */
+        public boolean accepts(ModelId other) {
+            return written.stream().anyMatch(own -> own.name().equals(other.name()));
+        }
+
+        Selector with(ServedModel other) {
+            return new Selector(alias, line, written, other, name, labels);
+        }
+    }
 
     /**
      * A leaf of the instances that gets a free value.
@@ -50,10 +66,21 @@ public record Template(
             @Nullable Text range,
             int length,
             List<Text> skipped,
-            List<SchemaNode> reads) {}
+            List<SchemaNode> reads,
+            Set<String> variables,
+            Variant variant) {
+        Pool with(Variant other) {
+            return new Pool(entry, leaf, range, length, skipped, reads, variables, other);
+        }
+    }
 
-    /** Fails with a {@code DocumentException} at the first fault. */
-    public static Template compile(String text, Function<ModelId, Optional<ServedModel>> models) {
-        return new TemplateCompiler(text, models).compile();
+    /**
+     * Fails with a {@code DocumentException} at the first fault.
+     *
+     * @param inUse the models that targets have; it is compiled for their versions too
+     */
+    public static Template compile(
+            String text, Collection<ModelId> inUse, Function<ModelId, Optional<ServedModel>> models) {
+        return new TemplateCompiler(text, models).compile(inUse);
     }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.feature.services.template;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import dev.trimtab.document.DocumentException;
@@ -12,15 +14,19 @@ import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.model.ModelId;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Compiles everything of a template but its rules. */
 final class TemplateCompiler {
@@ -33,6 +39,7 @@ final class TemplateCompiler {
     private final List<ServedModel> models = new ArrayList<>();
     private final Map<String, Template.Selector> selectors = new LinkedHashMap<>();
     private final Map<String, Set<Place>> selectorReads = new HashMap<>();
+    private final Set<String> variables = new HashSet<>();
 
     TemplateCompiler(String text, Function<ModelId, Optional<ServedModel>> served) {
         this.header = Header.of(text);
@@ -40,22 +47,35 @@ final class TemplateCompiler {
         this.served = served;
     }
 
-    Template compile() {
-        XSchema instances = instances(model(document), document.require("instances"));
+    Template compile(Collection<ModelId> inUse) {
+        XSchema instances =
+                instances(model(header.model(), document.require("model").line()), document.require("instances"));
         Members.mapping(document.require("targets"), "'targets'")
                 .forEach((alias, node) -> addSelector(alias, Header.target(node), instances));
-        List<Template.Pool> pools = new ArrayList<>();
-        document.find("allocate")
-                .ifPresent(all -> Members.items(all, "'allocate'").forEach(node -> pools.add(pool(node, instances))));
+        var versions = new Versions(selectors, models.getFirst(), inUse, served);
+        List<Template.Pool> pools = document.find("allocate").stream()
+                .flatMap(all -> Members.items(all, "'allocate'").stream())
+                .flatMap(node ->
+                        versions
+                                .ofPool(node.line(), (chosen, targets) -> pool(node, instances, chosen, targets))
+                                .stream())
+                .toList();
+        List<Rule> rules = rules(instances, versions);
+        pools.forEach(pool -> variables.addAll(pool.variables()));
+        rules.forEach(rule -> variables.addAll(rule.variables()));
         return new Template(
-                header, instances, Controls.of(instances).orElseThrow(), selectors, pools, rules(instances), models);
+                header, instances, Controls.of(instances).orElseThrow(), selectors, pools, rules, models, labels());
     }
 
-    private ServedModel model(Members members) {
-        ModelId id = Header.model(members);
-        ServedModel model = served.apply(id)
-                .orElseThrow(
-                        () -> new DocumentException(members.require("model").line(), "there is no model " + id));
+    private Set<String> labels() {
+        return variables.stream()
+                .filter(name -> name.startsWith(Expressions.LABEL))
+                .map(name -> name.substring(Expressions.LABEL.length()))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private ServedModel model(ModelId id, int line) {
+        ServedModel model = served.apply(id).orElseThrow(() -> new DocumentException(line, "there is no model " + id));
         models.add(model);
         return model;
     }
@@ -74,7 +94,9 @@ final class TemplateCompiler {
     }
 
     private void addSelector(String alias, Members target, XSchema instances) {
-        ServedModel model = model(target);
+        List<ModelId> written = requireNonNull(header.targets().get(alias));
+        List<ServedModel> named =
+                written.stream().map(id -> model(id, target.line())).toList();
         var expressions = new Expressions(models, instances);
         Text name = target.find("name")
                 .map(node -> expressions.text(node, instances))
@@ -83,11 +105,13 @@ final class TemplateCompiler {
                 .map(all -> Map.copyOf(Maps.transformValues(
                         Members.mapping(all, "'labels'"), node -> expressions.text(node, instances))))
                 .orElse(null);
-        selectors.put(alias, new Template.Selector(alias, target.line(), model, name, labels));
+        selectors.put(alias, new Template.Selector(alias, target.line(), written, named.getFirst(), name, labels));
+        variables.addAll(expressions.used());
         selectorReads.put(alias, expressions.reads());
     }
 
-    private Template.Pool pool(Node node, XSchema instances) {
+    private Template.Pool pool(
+            Node node, XSchema instances, List<ServedModel> chosen, Map<String, Template.Selector> targets) {
         Members members = Members.of(node, "an allocation", "leaf", "pool", "length", "skip");
         XSchema leaf = Schemas.below(instances, members.text("leaf"))
                 .filter(found ->
@@ -103,8 +127,8 @@ final class TemplateCompiler {
         if (length == null || length < 0 || length > 128) {
             throw new DocumentException(members.require("length").line(), "'length' is a number from 1 to 128");
         }
-        var expressions = new Expressions(models, instances);
-        selectors.values().stream().filter(one -> one.labels() == null).forEach(expressions::declare);
+        var expressions = new Expressions(chosen, instances);
+        targets.values().stream().filter(one -> one.labels() == null).forEach(expressions::declare);
         Text range =
                 members.find("pool").map(text -> expressions.text(text, entry)).orElse(null);
         if (range != null && range.expressions().isEmpty() && !isPool(range.source())) {
@@ -116,7 +140,7 @@ final class TemplateCompiler {
                 .toList();
         List<SchemaNode> reads =
                 expressions.reads().stream().map(place -> place.schema().node()).toList();
-        return new Template.Pool(entry, leaf, range, length, skipped, reads);
+        return new Template.Pool(entry, leaf, range, length, skipped, reads, expressions.used(), Variant.ONLY);
     }
 
     private static boolean isPool(String text) {
@@ -126,19 +150,22 @@ final class TemplateCompiler {
                 : text.contains("/") && IpPrefix.parse(text) != null;
     }
 
-    private List<Rule> rules(XSchema instances) {
+    private List<Rule> rules(XSchema instances, Versions versions) {
         List<Node> nodes = Members.items(document.require("rules"), "'rules'");
         if (nodes.isEmpty() || nodes.size() > RULES_MAX) {
             throw new DocumentException(
                     document.require("rules").line(), "a template has 1 to " + RULES_MAX + " rules");
         }
-        Map<String, Rule> rules = new LinkedHashMap<>();
+        Map<String, List<Rule>> rules = new LinkedHashMap<>();
         for (Node node : nodes) {
-            Rule rule = new RuleCompiler(node, models, instances, selectors).compile(selectorReads);
-            if (rules.put(rule.name(), rule) != null) {
-                throw new DocumentException(node.line(), "two rules have the name '" + rule.name() + "'");
+            var members = new Members(node.line(), Members.mapping(node, "a rule"));
+            List<Rule> variants = versions.ofRule(
+                    members,
+                    (chosen, targets) -> new RuleCompiler(node, chosen, instances, targets).compile(selectorReads));
+            if (rules.put(members.text("name"), variants) != null) {
+                throw new DocumentException(node.line(), "two rules have the name '" + members.text("name") + "'");
             }
         }
-        return List.copyOf(rules.values());
+        return rules.values().stream().flatMap(List::stream).toList();
     }
 }

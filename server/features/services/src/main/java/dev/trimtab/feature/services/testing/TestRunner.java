@@ -57,7 +57,7 @@ public final class TestRunner {
     public Result run(List<ServiceFiles> services) {
         for (ServiceFiles service : services) {
             String template = ServiceFiles.read(service.template(), text -> {
-                Template.compile(text, models::find);
+                Template.compile(text, List.of(), models::find);
                 return text;
             });
             if (templates.put(service.name(), template) != null) {

@@ -154,9 +154,14 @@ final class ServicesAddCommand implements Callable<Integer> {
 
     private void add(SystemChange change, ServiceFolder service, Optional<ServiceDto> present) throws IOException {
         if (!service.yang().isEmpty()) {
-            change.add("replace", SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]")
+            ObjectNode model = change.add(
+                            "replace",
+                            SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]")
                     .put("title", service.model())
                     .setAll(new YangFiles(service.yang(), terminal::warn).entry(Set.of()));
+            if (!service.moves().isEmpty()) {
+                model.set("move", service.moves());
+            }
         }
         ObjectNode definition = change.add("update", SystemChange.entry("service", service.name()))
                 .put("template", service.template());
