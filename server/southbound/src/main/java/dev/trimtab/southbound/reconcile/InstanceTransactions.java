@@ -45,14 +45,20 @@ final class InstanceTransactions {
         return causes(instance, paths).stream().allMatch(one -> change(one).isOnlyRendered());
     }
 
-    /** Several instances may write in one place, so those that edit the instance itself are preferred. */
+    /** Those that edit the instance itself, or else something that its template may read. Other tenants may write in the same places. */
     private List<Transaction> causes(RenderInput instance, List<Path> paths) {
         List<Transaction> touching =
                 waiting.stream().filter(one -> edits(one, target, paths)).toList();
         List<Transaction> own = touching.stream()
                 .filter(one -> edits(one, instance.target(), List.of(instance.path())))
                 .toList();
-        return own.isEmpty() ? touching : own;
+        return !own.isEmpty()
+                ? own
+                : touching.stream()
+                        .filter(one -> one.targets().containsKey(TargetId.SYSTEM)
+                                || !change(one).isOnlyRendered()
+                                || edits(one, instance.target(), List.of(Path.ROOT)))
+                        .toList();
     }
 
     private static boolean edits(Transaction transaction, TargetId target, List<Path> paths) {

@@ -308,7 +308,7 @@ public final class Reconciler implements Runnable {
                 report.leftBehind().keySet().stream()
                         .filter(entry -> !Nodes.at(intended, entry).isEmpty())
                         .toList());
-        recorder.taken(setAside.confirmed(intended.revision()), evidence);
+        recorder.taken(setAside.confirmed(intended), evidence);
         evidence = state.ofParts == null ? evidence : state.ofParts.and(evidence);
         state.ofParts = setAside.isSearching() ? evidence : null;
         if (state.ofParts != null) {

@@ -243,7 +243,7 @@ public final class SetAside {
     }
 
     /** The device has confirmed what {@link #next} gave. Returns the entries that it has taken after all. */
-    List<Entry> confirmed(Revision revision) {
+    List<Entry> confirmed(TargetSnapshot sent) {
         boolean wasActive = isActive();
         restored = List.of();
         isUnfinished = false;
@@ -251,9 +251,10 @@ public final class SetAside {
         List<Entry> taken =
                 trying.stream().map(entries::remove).filter(Objects::nonNull).toList();
         refusals = isSearching() ? refusals : 0;
-        overlays.compute(revision, (_, _) -> sending);
+        overlays.compute(sent.revision(), (_, _) -> sending);
         try {
             if (wasActive) {
+                renewDigests(context.held().original(sent));
                 store();
             }
         } catch (BackendRefusedException | BackendUnavailableException _) {
@@ -264,6 +265,16 @@ public final class SetAside {
                         .map(entry -> entry.path() + ": " + entry.reason())
                         .toList());
         return taken;
+    }
+
+    /** Others may have brought the device a part of what an instance wants. That is no change of the instance. */
+    private void renewDigests(TargetSnapshot intended) throws BackendUnavailableException {
+        if (!entries.isEmpty()) {
+            changes(intended).ifPresent(changes -> {
+                entries.keySet().retainAll(changes.instances());
+                entries.replaceAll((instance, entry) -> entry.withDigest(changes.digest(instance)));
+            });
+        }
     }
 
     Collection<Entry> entries() {

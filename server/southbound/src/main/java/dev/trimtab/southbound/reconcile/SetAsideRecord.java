@@ -44,7 +44,11 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
      * @param digest of what it wanted then
      * @param transactions those that are refused for it, each with its revision
      */
-    record Entry(RenderInput instance, String digest, Path path, String reason, Map<Long, Revision> transactions) {}
+    record Entry(RenderInput instance, String digest, Path path, String reason, Map<Long, Revision> transactions) {
+        Entry withDigest(String next) {
+            return new Entry(instance, next, path, reason, transactions);
+        }
+    }
 
     /**
      * The way from a revision to what the device got of it.

@@ -26,6 +26,9 @@ public final class StateReport {
     /** Begins the error of a backend that has no way to be read. */
     public static final String CANNOT_BE_READ = "the backend does not tell what it has: ";
 
+    /** Begins the error of a device of which some nodes cannot be read. */
+    public static final String NOT_SHOWN = "the device does not show, or the server cannot read: ";
+
     private static final int ERROR_MAX = 1024;
     private static final int LISTED_MAX = 5;
     private static final int DIFFERENCES_MAX = 100;
@@ -136,7 +139,7 @@ public final class StateReport {
 
     /** The reason for doubt about some nodes. */
     public static String notShown(List<Path> nodes) {
-        return "the device does not show, or not readably: " + listed(nodes);
+        return NOT_SHOWN + listed(nodes);
     }
 
     /** The first few paths, for a message. */

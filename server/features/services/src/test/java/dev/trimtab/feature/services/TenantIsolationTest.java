@@ -130,6 +130,21 @@ class TenantIsolationTest {
     }
 
     @Test
+    void otherTenantsWhoShareItsNodesAreNotBlamed() throws InterruptedException {
+        addTheDevice(false);
+        result(lab.commit(ALICE, net("a", "{'vlan':10,'mtu':666}")));
+        assertThat(result(lab.commit(GREG, theirs("{'vlan':10}"))).status()).isEqualTo(Status.APPLIED);
+        int sets = device().changes().size();
+
+        assertThat(result(lab.commit(GREG, put("globex", "/net[name=h]", "{'vlan':20}")))
+                        .status())
+                .isEqualTo(Status.APPLIED);
+
+        assertThat(device().changes()).hasSize(sets + 1);
+        assertThat(device().at("/vlan[id=10]")).contains("service").doesNotContain("mtu");
+    }
+
+    @Test
     void valuesOfOthersInALeafListOutliveAValueThatWaitsForItsRemoval() throws InterruptedException {
         addTheDevice(false);
         device().configure("/port[name=up]/tagged", "[5]");

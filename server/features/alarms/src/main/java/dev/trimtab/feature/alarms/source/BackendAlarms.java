@@ -180,7 +180,9 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
                             "differs from the configuration",
                             state.at("drift").number("differences") + " differences"));
                 case "not-verified" -> {
-                    if (!error.isEmpty() && !error.startsWith(StateReport.CANNOT_BE_READ)) {
+                    if (!error.isEmpty()
+                            && !error.startsWith(StateReport.CANNOT_BE_READ)
+                            && !error.startsWith(StateReport.NOT_SHOWN)) {
                         findings.raise(finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error)
                                 .after(DOUBT));
                         add(unknown.passing, name, DRIFTED);
