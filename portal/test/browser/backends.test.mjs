@@ -63,4 +63,13 @@ describe('a device that runs already', () => {
     await page.getByRole('button', { name: 'Correct it' }).click();
     await page.getByRole('button', { name: 'Correct it' }).waitFor({ state: 'detached' });
   });
+
+  it('shows what others have added inside our entries', async () => {
+    await portal.request('PATCH', '/api/v1/targets/switch/data?path=/interfaces/interface[name=uplink]', { mtu: 9000 });
+    await device.configure('switch', '/interfaces/interface[name=uplink]', { enabled: false });
+    const page = await portal.signedIn('targets/switch/backend');
+    await page.getByRole('heading', { name: 'Added by others' }).waitFor();
+    await page.getByRole('row', { name: /Enabled/ }).waitFor();
+    await portal.picture(page, 'a device to which others have added');
+  });
 });
