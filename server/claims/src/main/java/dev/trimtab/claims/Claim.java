@@ -6,15 +6,22 @@ import java.util.Comparator;
  * An input of the renderer wants a node to exist. Of the claims on one node, the one that decides sorts first.
  *
  * @param value of a leaf, in canonical text, and perhaps secret; the sort key of a member of an ordered list; otherwise empty
+ * @param rank of a member of an ordered list that a loop over an ordered list makes: it sorts the members of one claimant. Claims with other
+ *     ranks still agree. Otherwise empty
  */
-public record Claim(NodeKey node, String value, Claimant by) implements Comparable<Claim> {
+public record Claim(NodeKey node, String value, String rank, Claimant by) implements Comparable<Claim> {
     private static final Comparator<Claim> ON_ONE_NODE = Comparator.comparingLong(
                     (Claim claim) -> -(long) claim.by.priority)
             .thenComparing(Claim::value)
             .thenComparing(claim -> !claim.by.adopts)
             .thenComparing(claim -> claim.by.instance)
             .thenComparing(claim -> claim.by.rule)
-            .thenComparing(claim -> claim.by.item);
+            .thenComparing(claim -> claim.by.item)
+            .thenComparing(Claim::rank);
+
+    public Claim(NodeKey node, String value, Claimant by) {
+        this(node, value, "", by);
+    }
 
     /**
      * One run of a template's rule.

@@ -56,6 +56,12 @@ public record NodeKey(String parent, String name) implements Comparable<NodeKey>
                 : Optional.empty();
     }
 
+    /** For an entry or a value, the key of its list or leaf-list. Any other node gives its own. */
+    public NodeKey list() {
+        int keys = name.indexOf('[');
+        return keys < 0 ? this : new NodeKey(parent, name.substring(0, keys));
+    }
+
     private boolean isValue() {
         return name.startsWith("[" + SELF + "=", name.indexOf('['));
     }

@@ -2,8 +2,10 @@ package dev.trimtab.engine.pattern;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +31,45 @@ final class Program {
 
     private final List<Instruction> instructions = new ArrayList<>();
 
-    private Program() {}
+    /** The groups and anchors, by the place of the fork at which a way passes them. Null if only whole texts are matched. */
+    private final @Nullable Map<Integer, Mark> marks;
+
+    /** What a way meets at a fork. */
+    sealed interface Mark {}
+
+    /** The start of the group {@code index / 2}, or for an odd index its end. */
+    record Boundary(int index) implements Mark {}
+
+    /** The way goes on only at the start of the text, or only at its end. */
+    record Edge(boolean isStart) implements Mark {}
+
+    private Program(@Nullable Map<Integer, Mark> marks) {
+        this.marks = marks;
+    }
 
     /** @throws XsdPatternException for a pattern whose repetitions multiply beyond bounds */
     static Program of(XsdPatternParser.Node pattern) {
-        var program = new Program();
+        return of(pattern, new Program(null));
+    }
+
+    /** The same with marks. The whole pattern is the group 0. */
+    static Program withMarks(XsdPatternParser.Node pattern) {
+        return of(new XsdPatternParser.Group(0, pattern), new Program(new HashMap<>()));
+    }
+
+    private static Program of(XsdPatternParser.Node pattern, Program program) {
         program.add(pattern);
         program.append(Instruction.fork(MATCH, MATCH));
         return program;
+    }
+
+    @Nullable
+    Mark mark(int place) {
+        return marks == null ? null : marks.get(place);
+    }
+
+    boolean hasGroup(int number) {
+        return marks != null && marks.containsValue(new Boundary(2 * number));
     }
 
     int size() {
@@ -64,6 +97,19 @@ final class Program {
             case XsdPatternParser.Sequence sequence -> sequence.parts().forEach(this::add);
             case XsdPatternParser.Choice choice -> addChoice(choice.branches());
             case XsdPatternParser.Repetition repetition -> addRepetition(repetition);
+            case XsdPatternParser.Anchor anchor -> addMark(new Edge(anchor.isStart()));
+            case XsdPatternParser.Group group -> {
+                addMark(new Boundary(2 * group.number()));
+                add(group.body());
+                addMark(new Boundary(2 * group.number() + 1));
+            }
+        }
+    }
+
+    private void addMark(Mark mark) {
+        if (marks != null) {
+            marks.put(size(), mark);
+            append(Instruction.fork(size() + 1, size() + 1));
         }
     }
 

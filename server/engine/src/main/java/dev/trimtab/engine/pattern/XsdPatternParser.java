@@ -28,17 +28,31 @@ final class XsdPatternParser {
         }
     }
 
+    /** A part in parentheses; they are counted from 1. */
+    record Group(int number, Node body) implements Node {}
+
+    /** The start or the end of the text. */
+    record Anchor(boolean isStart) implements Node {}
+
     private final String text;
+    private final boolean hasAnchors;
+    private int groups;
     private int at;
     private int depth;
 
-    private XsdPatternParser(String text) {
+    private XsdPatternParser(String text, boolean hasAnchors) {
+        this.hasAnchors = hasAnchors;
         this.text = text;
     }
 
     /** @throws XsdPatternException naming what is wrong */
     static Node parse(String text) {
-        var parser = new XsdPatternParser(text);
+        return parse(text, false);
+    }
+
+    /** @param hasAnchors whether {@code ^} and {@code $} are anchors; XML Schema has them as characters */
+    static Node parse(String text, boolean hasAnchors) {
+        var parser = new XsdPatternParser(text, hasAnchors);
         Node node = parser.choice();
         if (parser.at < text.length()) {
             throw parser.error("')' closes nothing");
@@ -70,6 +84,7 @@ final class XsdPatternParser {
         int c = next();
         return switch (c) {
             case '(' -> group();
+            case '^', '$' -> hasAnchors ? new Anchor(c == '^') : new OneOf(each -> each == c);
             case '[' -> new OneOf(bracketed());
             case '\\' -> new OneOf(escaped());
             case '.' -> new OneOf(each -> each != '\n' && each != '\r');
@@ -80,11 +95,12 @@ final class XsdPatternParser {
     }
 
     private Node group() {
+        int number = ++groups;
         Node inner = choice();
         if (!take(')')) {
             throw error("a group is not closed");
         }
-        return inner;
+        return new Group(number, inner);
     }
 
     private Node quantified(Node atom) {

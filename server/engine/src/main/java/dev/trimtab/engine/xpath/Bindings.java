@@ -1,8 +1,17 @@
 package dev.trimtab.engine.xpath;
 
-/** The values of {@link Variables}. */
-@FunctionalInterface
+import java.util.Optional;
+
+/** The values of {@link Variables}, and where a loop stands. */
 public interface Bindings {
-    /** An {@link XNode} or a string. */
-    Object value(String name);
+    XNode node(String name);
+
+    /** Empty if it is not set. */
+    Optional<String> text(String name);
+
+    /** What {@code position()} and {@code last()} give for a context node. */
+    Position position(XNode context);
+
+    /** @param index from 1 */
+    record Position(int index, int size) {}
 }

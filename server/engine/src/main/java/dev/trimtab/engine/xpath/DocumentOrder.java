@@ -2,6 +2,7 @@ package dev.trimtab.engine.xpath;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Comparators;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,24 +16,37 @@ import java.util.Map;
  */
 final class DocumentOrder implements Comparator<XNode> {
 
+    private static final Comparator<XNode> BY_VALUE = Comparator.<XNode>comparingDouble(
+                    leaf -> leaf.value() instanceof Number number ? number.doubleValue() : 0)
+            .thenComparing(XNode::text);
+
     /** All instances of one child. */
     private record Family(XNode parent, XSchema child) {}
 
     private final Map<Family, Map<XNode, Integer>> places = new HashMap<>();
 
-    private DocumentOrder() {}
+    private final boolean sortsByKeys;
+
+    private DocumentOrder(boolean sortsByKeys) {
+        this.sortsByKeys = sortsByKeys;
+    }
 
     /** The first of some nodes, one at least. */
     static XNode first(List<XNode> nodes) {
         return nodes.size() == 1
                 ? nodes.getFirst()
-                : nodes.stream().min(new DocumentOrder()).orElseThrow();
+                : nodes.stream().min(new DocumentOrder(false)).orElseThrow();
     }
 
     static List<XNode> sorted(List<XNode> nodes) {
         return nodes.size() < 2
                 ? nodes
-                : nodes.stream().sorted(new DocumentOrder()).toList();
+                : nodes.stream().sorted(new DocumentOrder(false)).toList();
+    }
+
+    /** Entries that the user does not order are stored in any order. Here they follow their keys. */
+    static List<XNode> repeatable(List<XNode> nodes) {
+        return nodes.stream().sorted(new DocumentOrder(true)).toList();
     }
 
     @Override
@@ -60,9 +74,21 @@ final class DocumentOrder implements Comparator<XNode> {
         if (left.schema() != right.schema()) {
             return Integer.compare(left.schema().order(), right.schema().order());
         }
+        if (sortsByKeys && !left.schema().node().orderedByUser()) {
+            return Comparators.lexicographical(BY_VALUE).compare(keys(left), keys(right));
+        }
         var family = new Family(requireNonNull(left.parent()), left.schema());
         Map<XNode, Integer> among = places.computeIfAbsent(family, DocumentOrder::places);
         return Integer.compare(among.getOrDefault(left, -1), among.getOrDefault(right, -1));
+    }
+
+    private static List<XNode> keys(XNode entry) {
+        return entry.schema().type() != null
+                ? List.of(entry)
+                : entry.schema().node().keyNodes().stream()
+                        .flatMap(key ->
+                                entry.children(requireNonNull(entry.schema().child(key.qname()))).stream())
+                        .toList();
     }
 
     private static Map<XNode, Integer> places(Family family) {

@@ -1,6 +1,7 @@
 package dev.trimtab.engine.xpath;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A compiled expression. XPath has four types of values and the type of every YANG expression is known when it is compiled,
@@ -62,6 +63,37 @@ sealed interface Expr {
         @Override
         default double asNumber(Context context) {
             return Numbers.parse(asText(context));
+        }
+    }
+
+    /** An expression of a template that gives a string, or nothing. As an operand, nothing is the empty string. */
+    @FunctionalInterface
+    interface OfOptionalText extends OfText {
+        Optional<String> find(Context context);
+
+        @Override
+        default String asText(Context context) {
+            return find(context).orElse("");
+        }
+
+        /** An empty node-set gives nothing. */
+        static OfOptionalText of(Expr expr) {
+            return switch (expr) {
+                case OfOptionalText optional -> optional;
+                case OfNodes nodes ->
+                    context -> Optional.of(nodes.select(context))
+                            .filter(found -> !found.isEmpty())
+                            .map(found -> DocumentOrder.first(found).text());
+                default -> context -> Optional.of(expr.asText(context));
+            };
+        }
+    }
+
+    /** A string that is known when it is compiled. */
+    record Constant(String text) implements OfText {
+        @Override
+        public String asText(Context context) {
+            return text;
         }
     }
 

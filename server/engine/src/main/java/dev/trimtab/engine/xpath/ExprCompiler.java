@@ -35,7 +35,9 @@ final class ExprCompiler {
     Typed compile(Expression expression, Scope scope) {
         Typed typed = compileAlone(expression, scope);
         int distance = Distance.of(expression);
-        return scope.isSharedFrom(distance) ? new Typed(SharedExpr.of(typed.expr(), distance), typed.places()) : typed;
+        return scope.isSharedFrom(distance) && !(typed.expr() instanceof Expr.OfOptionalText)
+                ? new Typed(SharedExpr.of(typed.expr(), distance), typed.places())
+                : typed;
     }
 
     private Typed compileAlone(Expression expression, Scope scope) {
@@ -57,7 +59,12 @@ final class ExprCompiler {
 
     /** Compiles an expression whose one value is used: of nodes, that of the first. */
     Expr valueOf(Expression expression, Scope scope) {
-        Typed typed = typedValueOf(expression, scope);
+        return valueOf(expression, compile(expression, scope), scope);
+    }
+
+    /** The same for one that is compiled already. */
+    static Expr valueOf(Expression expression, Typed typed, Scope scope) {
+        scope.reads().addValues(typed.places());
         addFirst(expression, typed, scope);
         return typed.expr();
     }
@@ -99,7 +106,7 @@ final class ExprCompiler {
     }
 
     static Expr.OfText literal(String text) {
-        return _ -> text;
+        return new Expr.Constant(text);
     }
 
     private static Expr.OfNumber number(double number) {

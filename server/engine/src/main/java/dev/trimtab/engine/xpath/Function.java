@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The functions: XPath 1.0 section 4, RFC 7950 section 10, and one of the extensions. */
+/** The functions: XPath 1.0 section 4, RFC 7950 section 10, one of the extensions, and those of templates. */
 enum Function {
     LAST("last", 0, 0),
     POSITION("position", 0, 0),
@@ -42,7 +42,13 @@ enum Function {
     DERIVED_FROM_OR_SELF("derived-from-or-self", 2, 2),
     ENUM_VALUE("enum-value", 1, 1),
     BIT_IS_SET("bit-is-set", 2, 2),
-    SET_CONTAINS("set-contains", 2, 2);
+    SET_CONTAINS("set-contains", 2, 2),
+    IF("if", 2, 3),
+    LOOKUP("lookup", 2, 3),
+    REPLACE("replace", 3, 3),
+    IP_HOST("ip-host", 2, 2),
+    IP_MASK("ip-mask", 1, 1),
+    IP_LENGTH("ip-length", 1, 1);
 
     private static final Map<String, Function> BY_TEXT = Arrays.stream(values())
             .collect(Collectors.toUnmodifiableMap(function -> function.text, function -> function));
@@ -63,8 +69,16 @@ enum Function {
     }
 
     /** The switch that the function needs; null for the functions of the standards. */
-    @Nullable XPathExtension extension() {
+    @Nullable
+    XPathExtension extension() {
         return this == SET_CONTAINS ? XPathExtension.SET_CONTAINS : null;
+    }
+
+    boolean isOfTemplates() {
+        return switch (this) {
+            case IF, LOOKUP, REPLACE, IP_HOST, IP_MASK, IP_LENGTH -> true;
+            default -> false;
+        };
     }
 
     boolean takes(int arguments) {

@@ -20,7 +20,7 @@ final class FunctionCompiler {
     /** @throws UnsupportedXPathException for a function that is not known, or not with so many arguments */
     Typed compile(Expression.Call call, Scope scope) {
         Function function = Function.of(call.function());
-        if (function == null) {
+        if (function == null || (function.isOfTemplates() && scope.variables() == null)) {
             throw new UnsupportedXPathException("there is no function '" + call.function() + "'", call.position());
         }
         XPathExtension extension = function.extension();
@@ -53,6 +53,8 @@ final class FunctionCompiler {
                 Typed.value(TextFunctions.compile(function, values(call, scope)));
             case CURRENT, DEREF, DERIVED_FROM, DERIVED_FROM_OR_SELF, ENUM_VALUE, BIT_IS_SET, RE_MATCH, SET_CONTAINS ->
                 yang.compile(function, call, scope);
+            case IF, LOOKUP, REPLACE, IP_HOST, IP_MASK, IP_LENGTH ->
+                new TemplateFunctions(exprs, call, scope).compile(function);
         };
     }
 

@@ -1,7 +1,9 @@
 package dev.trimtab.engine.xpath;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +17,36 @@ public final class Keyed {
 
     private final KeyLookup lookup;
     private final XSchema start;
+    private final @Nullable Keyed outer;
 
-    /** @param start the context node of the expression that computes the keys, or the node above it that it starts from */
-    Keyed(KeyLookup lookup, XSchema start) {
+    /**
+     * @param start the context node of the expression that computes the keys, or the node above it that it starts from
+     * @param outer the lookup of an entry around the list; only templates keep it
+     */
+    Keyed(KeyLookup lookup, XSchema start, @Nullable Keyed outer) {
+        this.outer = outer;
         this.lookup = lookup;
         this.start = start;
+    }
+
+    @Nullable
+    Keyed outer() {
+        return outer;
+    }
+
+    /** The keys that are constants, by their names, of this list and those around it. A list with a computed key is left out. */
+    public Map<XSchema, Map<String, String>> constants() {
+        Map<XSchema, Map<String, String>> lists = outer == null ? new HashMap<>() : outer.constants();
+        Map<String, String> keys = new HashMap<>();
+        lookup.keys().forEach((key, value) -> {
+            if (value instanceof Expr.Constant(String text)) {
+                keys.put(key.node().name(), text);
+            }
+        });
+        if (keys.size() == lookup.keys().size()) {
+            lists.put(list(), keys);
+        }
+        return lists;
     }
 
     /** The list. */

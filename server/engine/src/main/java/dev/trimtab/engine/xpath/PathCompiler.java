@@ -118,7 +118,10 @@ final class PathCompiler {
         if (scope.current().size() > 1 || !start.isOwnLine()) {
             return places;
         }
-        var keys = new Keyed(lookup, start.schema());
+        Keyed outer = scope.variables() != null && places.size() == 1
+                ? places.iterator().next().keyed()
+                : null;
+        var keys = new Keyed(lookup, start.schema(), outer);
         return places.stream().map(place -> place.keyedBy(keys)).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -34,13 +34,14 @@ public record Place(XSchema schema, XSchema pivot, @Nullable Keyed keyed) {
     }
 
     /** One level up; null above the root. */
-    @Nullable Place up() {
+    @Nullable
+    Place up() {
         XSchema parent = schema.parent();
         if (parent == null) {
             return null;
         }
-        boolean leavesEntry = keyed != null && keyed.list() == schema;
-        return new Place(parent, pivot == schema ? parent : pivot, leavesEntry ? null : keyed);
+        Keyed above = keyed != null && keyed.list() == schema ? keyed.outer() : keyed;
+        return new Place(parent, pivot == schema ? parent : pivot, above);
     }
 
     /** This place and all above it, up to the root. */
@@ -77,7 +78,12 @@ public record Place(XSchema schema, XSchema pivot, @Nullable Keyed keyed) {
     }
 
     private boolean isOfOneEntry(XSchema list) {
-        return keyed != null && keyed.list() == list && keyed.reads().stream().noneMatch(Place::isOfSeveral);
+        for (Keyed keys = keyed; keys != null; keys = keys.outer()) {
+            if (keys.list() == list) {
+                return keys.reads().stream().noneMatch(Place::isOfSeveral);
+            }
+        }
+        return false;
     }
 
     /** Whether it is the context node or an ancestor of it, which exists whenever the expression is evaluated. */

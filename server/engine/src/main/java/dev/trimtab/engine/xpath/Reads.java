@@ -2,6 +2,7 @@ package dev.trimtab.engine.xpath;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -10,6 +11,7 @@ import java.util.function.BiConsumer;
 final class Reads {
     private final Set<Place> places = new LinkedHashSet<>();
     private final BiConsumer<Place, Reads> conditions;
+    private final Set<XSchema> seen = new HashSet<>();
     private boolean orderMatters;
 
     /** How many conditions lie between the expression and the part that is being compiled. */
@@ -22,6 +24,7 @@ final class Reads {
 
     /** A text comes, goes and changes with its leaf. */
     void add(Place place) {
+        seen.add(place.schema());
         Place up = place.schema().isText() ? place.up() : null;
         if (up != null) {
             add(up);
@@ -63,7 +66,13 @@ final class Reads {
 
     void addAll(Reads part) {
         places.addAll(part.places);
+        seen.addAll(part.seen);
         orderMatters |= part.orderMatters;
+    }
+
+    /** The nodes that steps and values come by, also the context node and those above it. */
+    Set<XSchema> seen() {
+        return seen;
     }
 
     void orderMatters() {

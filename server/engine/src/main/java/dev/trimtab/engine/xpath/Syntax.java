@@ -49,7 +49,8 @@ final class Syntax {
         };
     }
 
-    private static boolean usesPosition(Expression expression) {
+    /** Outside its predicates. */
+    static boolean usesPosition(Expression expression) {
         return switch (expression) {
             case Expression.Call call ->
                 List.of("position", "last").contains(call.function()) || anyUsesPosition(call.arguments());

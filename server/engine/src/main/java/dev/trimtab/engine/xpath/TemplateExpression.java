@@ -2,8 +2,11 @@ package dev.trimtab.engine.xpath;
 
 import dev.trimtab.engine.expression.BoundExpression;
 import dev.trimtab.engine.schema.LoadedModel;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An expression outside a YANG module. It may use variables. A prefix is the name of a module, and is needed only where a name is
@@ -11,6 +14,9 @@ import java.util.Set;
  */
 public final class TemplateExpression {
     private final Typed typed;
+    private final Set<XSchema> seen;
+    private final Set<String> names = new HashSet<>();
+    private final boolean usesPosition;
     private final XPath.Dependencies dependencies;
 
     /**
@@ -32,14 +38,31 @@ public final class TemplateExpression {
                 .findFirst()
                 .orElseThrow());
         Reads reads = compiler.newReads();
+        var own = new Variables(variables.nodes(), variables.isText(), variables.tables(), names);
         Set<Place> at = Set.of(Place.at(context));
-        typed = compiler.compile(
-                source.root(), new Scope(source, context.name().getModule(), at, at, reads, variables));
+        typed = compiler.compile(source.root(), new Scope(source, context.name().getModule(), at, at, reads, own));
+        variables.used().addAll(names);
         dependencies = reads.toDependencies();
+        seen = reads.seen();
+        usesPosition = Syntax.usesPosition(source.root());
     }
 
     public XPath.Dependencies dependencies() {
         return dependencies;
+    }
+
+    /** Whether it asks where the context node stands in its loop. */
+    public boolean usesPosition() {
+        return usesPosition;
+    }
+
+    public boolean uses(String variable) {
+        return names.contains(variable);
+    }
+
+    /** The nodes that it passes or gives. Unlike its dependencies, they include the context node. */
+    public Stream<XSchema> looksAt() {
+        return Stream.concat(seen.stream(), results().stream().map(Place::schema));
     }
 
     public boolean givesNodes() {
@@ -55,16 +78,26 @@ public final class TemplateExpression {
         return ((Expr.OfNodes) typed.expr()).select(start(context, variables));
     }
 
-    public String text(XNode context, Bindings variables) {
-        return typed.expr().asText(start(context, variables));
+    /** The same in the user's order, or else by their keys. */
+    public List<XNode> sortedNodes(XNode context, Bindings variables) {
+        return DocumentOrder.repeatable(nodes(context, variables));
+    }
+
+    /** Empty if it gives nothing. */
+    public Optional<String> text(XNode context, Bindings variables) {
+        return Expr.OfOptionalText.of(typed.expr()).find(start(context, variables));
     }
 
     public boolean holds(XNode context, Bindings variables) {
         return typed.expr().asBoolean(start(context, variables));
     }
 
-    private static Context start(XNode context, Bindings variables) {
+    private Context start(XNode context, Bindings variables) {
         context.tree().bind(variables);
-        return Context.start(context);
+        if (!usesPosition) {
+            return Context.start(context);
+        }
+        Bindings.Position position = variables.position(context);
+        return new Context(context, context, position.index(), position.size());
     }
 }

@@ -11,9 +11,14 @@ import java.util.function.Predicate;
  *
  * @param nodes those that stand for one node, of any model
  * @param isText whether a name is that of a string
+ * @param tables what {@code lookup()} reads, by their names
  * @param used gets the names that expressions have
  */
-public record Variables(Map<String, XSchema> nodes, Predicate<String> isText, Set<String> used) {
+public record Variables(
+        Map<String, XSchema> nodes,
+        Predicate<String> isText,
+        Map<String, Map<String, String>> tables,
+        Set<String> used) {
 
     Typed compile(Expression.Variable variable) {
         String name = variable.name();
@@ -21,13 +26,13 @@ public record Variables(Map<String, XSchema> nodes, Predicate<String> isText, Se
         used.add(name);
         if (schema != null) {
             Expr.OfNodes node =
-                    context -> List.of((XNode) context.current().tree().variable(name));
+                    context -> List.of(context.current().tree().variables().node(name));
             return new Typed(node, Set.of(Place.at(schema)));
         }
         if (!isText.test(name)) {
             throw new UnsupportedXPathException("there is no variable $" + name + " here", variable.position());
         }
-        return Typed.value(
-                (Expr.OfText) context -> (String) context.current().tree().variable(name));
+        return Typed.value((Expr.OfOptionalText)
+                context -> context.current().tree().variables().text(name));
     }
 }

@@ -74,8 +74,8 @@ public final class XTree {
         variables = values;
     }
 
-    Object variable(String name) {
-        return requireNonNull(variables).value(name);
+    Bindings variables() {
+        return requireNonNull(variables);
     }
 
     int stepsLeft() {

@@ -83,8 +83,9 @@ public final class InstanceChanges {
         }
         Instance at = at(node);
         if (at.schema().orderedByUser()) { // a claim on a member has its sort key
-            Set<String> keys = claims.on(node).map(Claim::value).collect(Collectors.toSet());
-            return deviceClaims.on(node).anyMatch(old -> !keys.contains(old.value()));
+            Set<String> keys =
+                    claims.on(node).map(claim -> claim.value() + claim.rank()).collect(Collectors.toSet());
+            return deviceClaims.on(node).anyMatch(old -> !keys.contains(old.value() + old.rank()));
         }
         return node.value().isEmpty()
                 && Nodes.isValue(at.schema())
@@ -124,7 +125,7 @@ public final class InstanceChanges {
         Hasher digest = Hashing.sha256().newHasher();
         for (NodeKey node : nodes.get(instance)) {
             Claim winner = claims.winner(node);
-            digest.putUnencodedChars(node + "\0" + (winner == null ? "\0" : winner.value()) + "\0");
+            digest.putUnencodedChars(node + "\0" + (winner == null ? "\0" : winner.value() + winner.rank()) + "\0");
         }
         return digest.hash().toString().substring(0, 32);
     }

@@ -113,6 +113,7 @@ final class Lab implements AutoCloseable {
                 leaf password { type string; tt:secret; }
                 leaf-list device { type string; ordered-by user; }
                 list host { key name; leaf name { type string; } leaf rate { type uint8; } }
+              list step { key name; ordered-by user; leaf name { type string; } leaf action { type string; } }
                 uses svc:instance;
               }
               list campus { key name; leaf name { type string; } uses svc:instance; }
@@ -182,6 +183,10 @@ final class Lab implements AutoCloseable {
     }
 
     private void start(Consumer<Targets> beforeReplay) {
+        start(beforeReplay, true);
+    }
+
+    private void start(Consumer<Targets> beforeReplay, boolean hasServices) {
         var models = new Models(SYSTEM, MODELS);
         targets = new Targets(new ChangeFeed(1000));
         beforeReplay.accept(targets);
@@ -196,7 +201,9 @@ final class Lab implements AutoCloseable {
                 TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT));
         transactions.start();
         renderer = new ServiceRenderer(new CatalogReader(SYSTEM.model()), models, authorizer, store);
-        transactions.extend(CommitPorts.of(renderer));
+        if (hasServices) {
+            transactions.extend(CommitPorts.of(renderer));
+        }
     }
 
     /** Another leader takes over, which has nothing but the store. */
@@ -252,6 +259,13 @@ final class Lab implements AutoCloseable {
 
     CommitResult commit(Principal principal, Operation... operations) {
         return transactions.commit(new Command(principal, List.of(operations)));
+    }
+
+    void commitWithoutServices(Operation... operations) {
+        close();
+        start(_ -> {}, false);
+        commit(operations);
+        restart();
     }
 
     CommitResult undo(Principal principal, CommitResult done) {

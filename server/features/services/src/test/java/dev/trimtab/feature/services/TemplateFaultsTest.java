@@ -33,6 +33,10 @@ class TemplateFaultsTest {
             path: '/{name}', value: 1                                 | the path is wrong
             path: '/acl[name={name}]', for-each: host                 | needs 'order'
             path: '/port[name=a]', foreach: host                      | no member 'foreach'
+            path: '/port[name=a]', before: b                          | writes one list in the user's order
+            path: '/acl[name=a]', before: b, after: c                 | not both
+            path: '/acl[name=a]', before: {id: b}                     | no member 'id'
+            path: '/port[name=a]', let: {core: x}                     | is taken
             path: '/port[name=a]', priority: high                     | is no integer
             path: '/port[name={name}x]', for-each: $core/port         | in a circle
             """)

@@ -36,10 +36,7 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after, R
         TargetId home = offer.home().id();
         List<Operation> allocations = new ArrayList<>();
         for (Template.Pool pool : template.pools()) {
-            Set<Prefix> prefixes = changed.stream()
-                    .filter(node -> Schemas.isWithin(pool.leaf().node(), node.schema()))
-                    .map(node -> Prefix.of(node, Schemas.lists(pool.entry())))
-                    .collect(Collectors.toSet());
+            Set<Prefix> prefixes = prefixes(pool, changed);
             Map<Path, Optional<String>> earlier = new HashMap<>();
             if (checksNew) {
                 before.entries(home, pool.entry(), prefixes)
@@ -56,12 +53,20 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after, R
         return allocations;
     }
 
+    /** The entries in which changed nodes may give a pool's leaf another value. */
+    static Set<Prefix> prefixes(Template.Pool pool, List<Instance> changed) {
+        return changed.stream()
+                .filter(node -> Schemas.isWithin(pool.leaf().node(), node.schema()))
+                .map(node -> Prefix.of(node, Schemas.lists(pool.entry())))
+                .collect(Collectors.toSet());
+    }
+
     private static List<XSchema> wayToLeaf(Template.Pool pool) {
         List<XSchema> line = Schemas.line(pool.leaf());
         return line.subList(line.indexOf(pool.entry()) + 1, line.size());
     }
 
-    private static Optional<String> value(Template.Pool pool, XNode entry) {
+    static Optional<String> value(Template.Pool pool, XNode entry) {
         Optional<XNode> at = Optional.of(entry);
         for (XSchema step : wayToLeaf(pool)) {
             at = at.map(node -> node.firstChild(step));

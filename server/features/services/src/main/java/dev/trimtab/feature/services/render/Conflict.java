@@ -1,6 +1,7 @@
 package dev.trimtab.feature.services.render;
 
 import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.model.Path;
 import java.util.Optional;
 
@@ -28,4 +29,13 @@ sealed interface Conflict {
     record Overridden(Claim claim) implements Conflict {}
 
     record Reordered(Claim claim) implements Conflict {}
+
+    /** The member cannot stand before or after the one that its rule names. */
+    record WrongSide(Claim claim, SortKeys.Side side) implements Conflict {}
+
+    /** Instances want the same members in different orders. */
+    record OtherOrder(Claim claim) implements Conflict {}
+
+    /** A member returns after a suspension, and may not stand as it did towards {@code other}, which is a person's. */
+    record UnknownPosition(Claim claim, NodeKey other) implements Conflict {}
 }

@@ -9,7 +9,6 @@ import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.RecordStore;
-import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -42,9 +41,11 @@ record HandChange(
         boolean isMigration,
         Undone undone,
         List<Undone> removals,
+        Returns returns,
+        TargetId target,
         Map<NodeKey, PriorValues.Saved> prior) {
 
-    static HandChange of(Workspace workspace, TargetId target, List<Transaction> removals, RecordStore store) {
+    static HandChange of(Workspace workspace, TargetId target, Returns returns, RecordStore store) {
         TargetDraft draft = workspace.draft(target);
         Renderer.Configuration after = draft.after();
         Renderer.Configuration before = workspace.before(target).orElse(after);
@@ -64,10 +65,12 @@ record HandChange(
                 draft.written(),
                 isMigration,
                 new Undone(after.served().model(), workspace.command().undone().get(target)),
-                removals.stream()
+                returns.removals().stream()
                         .map(one ->
                                 new Undone(after.served().model(), one.targets().get(target)))
                         .toList(),
+                returns,
+                target,
                 replacesAll ? PriorValues.of(store, target) : Map.of());
     }
 

@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import com.google.common.collect.Maps;
@@ -18,13 +19,17 @@ import dev.trimtab.feature.services.template.Text;
 import dev.trimtab.feature.services.template.Variant;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The variables and the targets of one instance, for one run of a rule. Not thread-safe. */
@@ -41,6 +46,12 @@ final class InstanceScope implements Bindings {
     private final Map<TargetId, XNode> read = new HashMap<>();
     private Variant variant = Variant.ONLY;
 
+    private final Map<String, Supplier<Optional<String>>> texts = new HashMap<>();
+    private final Deque<Pass> passes = new ArrayDeque<>();
+
+    /** Where one loop stands. */
+    private record Pass(XNode node, Bindings.Position position) {}
+
     /** @param node the instance, or a node in it */
     InstanceScope(Offer offer, Template template, Inputs inputs, XNode node) {
         this.offer = offer;
@@ -52,6 +63,7 @@ final class InstanceScope implements Bindings {
                 offer.home().id(),
                 Inputs.path(instance).toString()));
         nodes.put(Expressions.INSTANCE, instance);
+        template.declared().values().forEach((variable, value) -> bind(variable, value.text(), instance));
         instance.tree().beginEvaluation();
     }
 
@@ -100,17 +112,46 @@ final class InstanceScope implements Bindings {
         selected.put(alias, target);
     }
 
+    void bind(String variable, Text value, XNode context) {
+        texts.put(variable, Suppliers.memoize(() -> value.find(context, this)));
+    }
+
+    void enterLoop(XNode node, int index, int size) {
+        passes.addLast(new Pass(node, new Bindings.Position(index, size)));
+    }
+
+    void leaveLoop() {
+        passes.removeLast();
+    }
+
+    /** Of all loops, from the outermost. */
+    IntStream positions() {
+        return passes.stream().mapToInt(pass -> pass.position().index());
+    }
+
     @Override
-    public Object value(String variable) {
+    public Bindings.Position position(XNode context) {
+        return !passes.isEmpty() && passes.getLast().node().equals(context)
+                ? passes.getLast().position()
+                : new Bindings.Position(1, 1);
+    }
+
+    @Override
+    public XNode node(String variable) {
         XNode node = nodes.get(variable);
-        if (node != null) {
-            return node;
+        return node != null ? node : root(requireNonNull(template.targets().get(variable)));
+    }
+
+    @Override
+    public Optional<String> text(String variable) {
+        Supplier<Optional<String>> named = texts.get(variable);
+        if (named != null) {
+            return named.get();
         }
-        if (variable.equals(Expressions.ENTERPRISE)) {
-            return offer.home().enterprise();
-        }
-        Template.Selector selector = template.targets().get(variable);
-        return selector == null ? label(variable.substring(Expressions.LABEL.length())) : root(selector);
+        return Optional.of(
+                variable.equals(Expressions.ENTERPRISE)
+                        ? offer.home().enterprise()
+                        : label(variable.substring(Expressions.LABEL.length())));
     }
 
     private String label(String label) {

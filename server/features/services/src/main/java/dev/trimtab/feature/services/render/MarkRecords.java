@@ -1,24 +1,33 @@
 package dev.trimtab.feature.services.render;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.hash.Hashing;
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** Stores which claimed nodes a person has set too, and which are overridden. That is all of ownership that does not follow from the configurations. Thread-safe. */
 final class MarkRecords {
@@ -40,16 +49,43 @@ final class MarkRecords {
         }
         Set<NodeKey> changed = nodes(overridden, target);
         List<Overrides.Entry> withoutMarks = Overrides.withoutMarks(store, target);
+        Set<Instance> ordered = new HashSet<>();
         for (Claim winner : rendered.within(Path.ROOT).toList()) {
             NodeKey node = winner.node();
             Slot slot = Slot.of(configuration.served().model(), node).orElseThrow();
+            if (slot.at().schema().orderedByUser()) {
+                ordered.add(slot.list());
+            }
             if (!slot.valueFor(winner).equals(slot.valueIn(configuration.root()))) {
                 boolean isChanged = changed.contains(node)
                         || Overrides.covering(withoutMarks, node.path()).isPresent();
                 claims = isChanged ? claims.withOverridden(node, true) : claims.withOutdated(node, true);
             }
         }
+        for (Instance list : ordered) {
+            for (NodeKey member : misplaced(claims, list, configuration.root())) {
+                claims = claims.withOutdated(member, true);
+            }
+        }
         return claims;
+    }
+
+    /** All members of the instances that have one out of order. */
+    private static List<NodeKey> misplaced(Claims claims, Instance list, NormalizedNode root) {
+        List<NodeKey> present = List.copyOf(ListOrder.members(list, NormalizedNodes.findNode(root, list.id()))
+                .keySet());
+        List<NodeKey> wanted = new ListOrder(claims, present, Set.of()).members();
+        Function<NodeKey, RenderInput> owner =
+                member -> requireNonNull(claims.winner(member)).by().instance();
+        Set<RenderInput> instances = IntStream.range(0, present.size())
+                .filter(i -> !present.get(i).equals(wanted.get(i)))
+                .mapToObj(present::get)
+                .filter(claims::isRenderedOnly)
+                .map(owner)
+                .collect(Collectors.toSet());
+        return present.stream()
+                .filter(member -> claims.isRenderedOnly(member) && instances.contains(owner.apply(member)))
+                .toList();
     }
 
     private static Set<NodeKey> nodes(Table<String> table, TargetId target) {

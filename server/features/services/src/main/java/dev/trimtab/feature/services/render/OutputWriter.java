@@ -16,23 +16,16 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
-import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
-import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /** Carries a {@link Resolution} out in a tree. It reads before it writes, because reading a draft applies all that is pending there. */
 final class OutputWriter implements Consumer<TreeDraft> {
@@ -47,22 +40,14 @@ final class OutputWriter implements Consumer<TreeDraft> {
 
     private final LoadedModel model;
     private final HandChange hand;
-    private final Set<YangInstanceIdentifier> inserted = new HashSet<>();
-    private final Set<YangInstanceIdentifier> inFront = new HashSet<>();
+    private final ListSorter sorter;
     private final Resolution resolution;
 
     OutputWriter(HandChange hand, Resolution resolution) {
         this.model = hand.model();
         this.hand = hand;
         this.resolution = resolution;
-        resolution.writes.forEach((slot, claim) -> {
-            if (slot.at().schema().orderedByUser()) {
-                inserted.add(slot.at().id());
-                if (ShapeFiller.hasNegativeOrder(claim.value())) {
-                    inFront.add(slot.at().id());
-                }
-            }
-        });
+        this.sorter = new ListSorter(hand, resolution);
     }
 
     boolean hasWork() {
@@ -93,7 +78,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
                         draft, model, at, LeafLists.node(at.schema(), added), TreeEdits.LeafLists.APPEND));
         Map<Instance, NormalizedNode> lists = new LinkedHashMap<>();
         resolution.ordered.keySet().forEach(at -> draft.read(at.id()).ifPresent(list -> lists.put(at, list)));
-        lists.forEach((at, list) -> sort(draft, at, List.copyOf(((NormalizedNodeContainer<?>) list).body())));
+        lists.forEach((at, list) -> sorter.sort(at, list, conflicts).ifPresent(sorted -> draft.write(at.id(), sorted)));
     }
 
     /** An import takes the defaults that a device reports, and adopting leaves those to people. They keep no adopted entry, unless a file has them. */
@@ -143,67 +128,5 @@ final class OutputWriter implements Consumer<TreeDraft> {
                 conflicts.add(new Conflict.OtherCase(claim, other.path(), owner));
             }
         }
-    }
-
-    /** Sorts the members that only services own among the places that they have. People's members stay where they are. */
-    private void sort(TreeDraft draft, Instance list, List<NormalizedNode> present) {
-        List<NormalizedNode> members = withReturningInPlace(list, withNewInFront(list, present));
-        String parent = NodeKey.of(list.path()).parent();
-        Map<Integer, Claim> owned = new LinkedHashMap<>();
-        for (int i = 0; i < members.size(); i++) {
-            NodeKey key = NodeKey.ofMember(parent, list.schema(), members.get(i));
-            if (resolution.claims().isRenderedOnly(key)) {
-                owned.put(i, requireNonNull(resolution.claims().winner(key)));
-            }
-        }
-        List<Integer> places = List.copyOf(owned.keySet());
-        List<Integer> sorted = owned.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(
-                        Comparator.comparing(Claim::value).thenComparing(Claim::node)))
-                .map(Map.Entry::getKey)
-                .toList();
-        if (sorted.equals(places) && members.equals(present)) {
-            return;
-        }
-        if (!resolution.ordered.getOrDefault(list, false)) {
-            conflicts.add(new Conflict.Reordered(owned.values().iterator().next()));
-            return;
-        }
-        List<NormalizedNode> result = new ArrayList<>(members);
-        for (int i = 0; i < places.size(); i++) {
-            result.set(places.get(i), members.get(sorted.get(i)));
-        }
-        draft.write(list.id(), node(list.schema(), result));
-    }
-
-    /** A member returns if the command itself deletes it, as Git does, if an earlier one did, or by an undo. */
-    private List<NormalizedNode> withReturningInPlace(Instance list, List<NormalizedNode> members) {
-        Positions positions =
-                new Positions(list, members).asIn(NormalizedNodes.findNode(hand.before(), list.id()), inserted);
-        for (Undone removal : hand.removals()) {
-            positions = positions.asIn(removal.before(list.id()), inserted);
-        }
-        return positions
-                .asIn(hand.undone().before(list.id()), resolution.movable)
-                .members();
-    }
-
-    /** New members are appended. Those with a negative order go before people's instead. */
-    private List<NormalizedNode> withNewInFront(Instance list, List<NormalizedNode> members) {
-        return members.stream()
-                .sorted(Comparator.comparing(
-                        member -> !inFront.contains(list.id().node(member.name()))))
-                .toList();
-    }
-
-    private static NormalizedNode node(SchemaNode list, List<NormalizedNode> members) {
-        return list.kind() == SchemaNode.Kind.LEAF_LIST
-                ? LeafLists.node(
-                        list, members.stream().map(NormalizedNode::body).toList())
-                : ImmutableNodes.newUserMapBuilder()
-                        .withNodeIdentifier(list.id())
-                        .withValue(
-                                members.stream().map(MapEntryNode.class::cast).toList())
-                        .build();
     }
 }

@@ -65,6 +65,15 @@ record Refusals(Command command, Authorizer authorizer) {
             case Conflict.Overridden _ ->
                 owner(own) + " cannot remove " + place
                         + " while that is overridden; an administrator can end the override, or detach the instance";
+            case Conflict.WrongSide(var _, SortKeys.Side side) ->
+                owner(own) + " wants " + place + (side.isBefore() ? " before " : " after ")
+                        + place(target, side.neighbour().path()) + ", and a person or another rule puts it elsewhere";
+            case Conflict.OtherOrder _ ->
+                "conflict at " + place + ": " + owner(own)
+                        + " wants one order of this list, and another instance or rule wants another";
+            case Conflict.UnknownPosition(var _, NodeKey other) ->
+                owner(own) + " cannot tell whether " + place + " returns before or after " + place(target, other.path())
+                        + "; put it in its place in the same transaction, or set service/mode to detached first, so that it comes as a new entry";
             case Conflict.Reordered _ -> owner(own) + " decides the order of " + place + "; change the instance";
         };
         Stream<Claim> both =

@@ -31,21 +31,23 @@ import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
  * Without them the values come back as new ones.
  */
 record Removals(ConfigStore store, Workspace workspace, CatalogChange change) {
-    /** How many transactions of a target are searched. */
-    private static final int SEARCHED_MAX = 10_000;
 
-    /** The newest first. To be called before anything is rendered. */
-    List<Transaction> find() {
+    /** To be called before anything is rendered. */
+    Returns find() {
+        boolean resumes = false;
+        boolean isComplete = true;
         NavigableMap<Long, Transaction> found = new TreeMap<>();
         for (TargetId target : workspace.drafted()) {
-            search(target, resumedModes(target), Removals::suspends, found);
+            List<Instance> modes = resumedModes(target).toList();
+            resumes |= !modes.isEmpty();
+            isComplete &= search(target, modes.stream(), Removals::suspends, found);
             search(
                     target,
                     restoredMembers(target),
                     (earlier, member) -> earlier.before(member).isPresent(),
                     found);
         }
-        return List.copyOf(found.reversed().values());
+        return new Returns(store, List.copyOf(found.reversed().values()), resumes, isComplete);
     }
 
     private static boolean suspends(Undone earlier, YangInstanceIdentifier mode) {
@@ -55,18 +57,18 @@ record Removals(ConfigStore store, Workspace workspace, CatalogChange change) {
                         .isEmpty();
     }
 
-    /** For each node, adds the newest transaction that passes the test. */
-    private void search(
+    /** For each node, adds the newest transaction that passes the test. Returns whether each has one. */
+    private boolean search(
             TargetId target,
             Stream<Instance> nodes,
             BiPredicate<Undone, YangInstanceIdentifier> test,
             Map<Long, Transaction> found) {
         Set<YangInstanceIdentifier> open = nodes.map(Instance::id).collect(Collectors.toCollection(HashSet::new));
         if (open.isEmpty()) {
-            return;
+            return true;
         }
         ReverseHistory history = ReverseHistory.of(store, target, Long.MAX_VALUE);
-        for (int searched = 0; searched < SEARCHED_MAX && !open.isEmpty() && history.hasNext(); searched++) {
+        for (int searched = 0; searched < Returns.SEARCHED_MAX && !open.isEmpty() && history.hasNext(); searched++) {
             Transaction transaction = history.next();
             var earlier = new Undone(
                     workspace.draft(target).model(), transaction.targets().get(target));
@@ -74,6 +76,7 @@ record Removals(ConfigStore store, Workspace workspace, CatalogChange change) {
                 found.put(transaction.index(), transaction);
             }
         }
+        return open.isEmpty();
     }
 
     /** The leaves {@code mode} that cease to be {@code suspended}. */

@@ -13,7 +13,6 @@ import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.ConfigStore;
-import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
@@ -24,6 +23,7 @@ import dev.trimtab.feature.services.catalog.Definition;
 import dev.trimtab.feature.services.catalog.Offer;
 import dev.trimtab.feature.services.template.Rule;
 import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -57,12 +57,13 @@ final class Rendering {
     private final Map<TargetId, TargetOutput> outputs = new TreeMap<>();
     private final Map<TargetId, List<Edit>> scheduled = new HashMap<>();
     private final Set<TargetId> referable = new HashSet<>();
-    private List<Transaction> removals = List.of();
+    private Returns returns;
     private int newClaims;
     private long newBytes;
 
     Rendering(Workspace workspace, CatalogChange change, Authorizer authorizer, ConfigStore store) {
         this.store = store;
+        this.returns = new Returns(store, List.of(), false, true);
         this.workspace = workspace;
         this.change = change;
         this.refusals = new Refusals(workspace.command(), authorizer);
@@ -74,15 +75,11 @@ final class Rendering {
     Map<TargetId, ClaimChanges> run(MarkRecords records, SetMultimap<TargetId, NodeKey> redeployed) {
         try {
             change.requireNoInstancesLeft(workspace);
-            List<Operation> allocations = allocations(true);
-            requireMayAllocate(allocations);
-            Multimaps.index(allocations, Operation::target)
-                    .asMap()
-                    .forEach((target, all) -> workspace.draft(target).allocate(List.copyOf(all)));
+            allocate();
             if (workspace.drafted().stream().anyMatch(this::hasInvalidInstances)) {
                 return Map.of(); // validation refuses the command, and says it better
             }
-            removals = new Removals(store, workspace, change).find();
+            returns = new Removals(store, workspace, change).find();
             redeployed.keySet().forEach(target -> output(target).redeploy(redeployed.get(target)));
             renderOrNameCause();
             requireAllocated();
@@ -93,6 +90,25 @@ final class Rendering {
         outputs.forEach((target, output) ->
                 output.finish(refusals, records, referable).ifPresent(result -> rendered.put(target, result)));
         return rendered;
+    }
+
+    /** One target after the other, since their instances may share a pool. */
+    private void allocate() {
+        List<Operation> allocations = allocations(true);
+        requireMayAllocate(allocations);
+        Multimaps.index(allocations, Operation::target).asMap().forEach((target, all) -> {
+            var pools = new SharedPools(change, before, new Inputs(workspace.after()));
+            workspace
+                    .draft(target)
+                    .allocate(all.stream().map(pools::withoutTaken).toList());
+        });
+        if (roles.applies()) {
+            var pools = new SharedPools(change, before, new Inputs(workspace.after()));
+            workspace
+                    .drafted()
+                    .forEach(target -> pools.requireFree(
+                            target, () -> nodes(target, workspace.draft(target).edits())));
+        }
     }
 
     private void requireMayAllocate(List<Operation> allocations) {
@@ -203,7 +219,7 @@ final class Rendering {
     }
 
     private TargetOutput output(TargetId target) {
-        return outputs.computeIfAbsent(target, _ -> new TargetOutput(workspace, target, removals, store));
+        return outputs.computeIfAbsent(target, _ -> new TargetOutput(workspace, target, returns, store));
     }
 
     private void scheduleReaders() {
@@ -235,8 +251,10 @@ final class Rendering {
     private void render(Schedule.Job job, Inputs now) {
         Definition definition = job.offer.definition();
         boolean hasOtherRole = change.changesRole(definition);
+        Set<Rule.Read> forbidden = change.templates().order().forbidden(definition.name(), job.rule);
         job.runs(now)
                 .forEach(run -> run.claims().forEach((target, claim) -> {
+                    forbidden.forEach(read -> requireNoCircle(read, target, claim));
                     boolean isNew = output(target).add(claim);
                     if (isNew || hasOtherRole) {
                         roles.requireMayRead(
@@ -253,6 +271,21 @@ final class Rendering {
         referable.addAll(job.offer.reachable().keySet());
         job.renderedFrom = now;
         job.outdated.clear();
+    }
+
+    private void requireNoCircle(Rule.Read read, TargetId target, Claim claim) {
+        Path path = claim.node().path();
+        if (read.mayConcern(path)
+                && read.node()
+                        .root()
+                        .descendant(path)
+                        .filter(read.node()::equals)
+                        .isPresent()) {
+            throw new RenderException(
+                    claim.by().instance(),
+                    "rule '" + claim.by().rule() + "' would write " + refusals.place(target, path)
+                            + ", on which its own input depends; choose another name");
+        }
     }
 
     private void count(Claim claim) {

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
@@ -39,7 +38,7 @@ final class Resolution {
     final Map<Instance, Boolean> ordered = new LinkedHashMap<>();
 
     /** The members of those lists whose claims change. */
-    final Set<YangInstanceIdentifier> movable = new HashSet<>();
+    final Set<NodeKey> movable = new HashSet<>();
 
     final List<Conflict> conflicts = new ArrayList<>();
     final List<Claim> overwritten = new ArrayList<>();
@@ -158,7 +157,7 @@ final class Resolution {
                 boolean changes = !Objects.equals(old, winner) || redeployed.contains(key);
                 ordered.merge(slot.list(), changes || hand.withdraws() || hand.restores(), Boolean::logicalOr);
                 if (changes) {
-                    movable.add(slot.at().id());
+                    movable.add(key);
                 }
             }
         }
@@ -190,7 +189,9 @@ final class Resolution {
                 checkAdoption(slot, winner);
             }
             ValueEvent event = event(winner);
-            if (event == ValueEvent.CHANGE && staysOutdated(winner)) {
+            boolean differs = event == ValueEvent.CHANGE
+                    || (event == ValueEvent.AGREE && slot.at().schema().orderedByUser());
+            if (differs && staysOutdated(winner)) {
                 after = after.withOutdated(key, true);
             } else {
                 carryOut(state(), event, winner);
@@ -238,12 +239,14 @@ final class Resolution {
         }
 
         private boolean hasParent() {
-            return after.winner(NodeKey.of(slot.holder())) != null
-                    || NormalizedNodes.findNode(
-                                    hand.after(),
-                                    PathResolver.logged(hand.model(), slot.holder())
-                                            .id())
-                            .isPresent();
+            return after.winner(NodeKey.of(slot.holder())) != null || holderExists();
+        }
+
+        private boolean holderExists() {
+            return NormalizedNodes.findNode(
+                            hand.after(),
+                            PathResolver.logged(hand.model(), slot.holder()).id())
+                    .isPresent();
         }
 
         private void carryOut(ValueState state, ValueEvent event, Claim claim) {
@@ -274,7 +277,7 @@ final class Resolution {
             NodeKey above = NodeKey.of(slot.holder());
             if (after.overridden().contains(above)) {
                 after = after.withOverridden(key, true);
-            } else if (after.outdated().contains(above)) {
+            } else if (after.outdated().contains(above) && !holderExists()) {
                 conflicts.add(new Conflict.OutdatedParent(winner, slot.holder()));
             } else if (hasParent()) {
                 writes.put(slot, winner);

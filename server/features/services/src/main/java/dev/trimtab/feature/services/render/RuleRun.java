@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.primitives.Ints;
 import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.xpath.EvaluationException;
 import dev.trimtab.engine.xpath.XNode;
@@ -14,8 +15,10 @@ import dev.trimtab.feature.services.template.Rule;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.feature.services.template.Text;
 import dev.trimtab.model.TargetId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one rule for one entry of its anchor. The claims depend on the inputs and the offer alone. */
@@ -28,7 +31,11 @@ final class RuleRun {
     private final XNode anchor;
     private final InstanceScope scope;
     private final ListMultimap<TargetId, Claim> claims = ArrayListMultimap.create();
+    private final Set<Ranked> ranked = new HashSet<>();
     private int passes;
+
+    /** A member of an ordered list that a loop has made. It stays at the first pass that makes it. */
+    private record Ranked(TargetId target, NodeKey node, String sortKey) {}
 
     RuleRun(Offer offer, Template template, Rule rule, Inputs inputs, XNode anchor) {
         this.rule = rule;
@@ -91,6 +98,10 @@ final class RuleRun {
         }
         List<Rule.Step> rest = steps.subList(1, steps.size());
         switch (steps.getFirst()) {
+            case Rule.Let(String variable, Text value) -> {
+                scope.bind(variable, value, context);
+                run(rest, context, target);
+            }
             case Rule.When(var condition) -> {
                 if (condition.holds(context, scope)) {
                     run(rest, context, target);
@@ -103,10 +114,14 @@ final class RuleRun {
                 run(rest, context, target);
             }
             case Rule.ForEach(String variable, var nodes) -> {
-                for (XNode node : nodes.nodes(context, scope)) {
+                List<XNode> all = rule.isOrdered() ? nodes.sortedNodes(context, scope) : nodes.nodes(context, scope);
+                int index = 0;
+                for (XNode node : all) {
                     requireBounded(++passes, "passes through for-each");
                     scope.bind(variable, node);
+                    scope.enterLoop(node, ++index, all.size());
                     run(rest, node, target);
+                    scope.leaveLoop();
                 }
             }
             case Rule.OnTargets(var selector, var name) -> {
@@ -136,10 +151,18 @@ final class RuleRun {
                 item,
                 number(rule.output().priority(), context),
                 controls.adopts(scope.instance()));
-        var filler = new ShapeFiller(context, scope, number(rule.output().order(), context), (node, value) -> {
-            claims.put(target, new Claim(node, value, by));
-            requireBounded(claims.size(), "values");
-        });
+        var filler = new ShapeFiller(
+                context,
+                scope,
+                number(rule.output().order(), context),
+                rule.output().neighbour(),
+                by,
+                claim -> {
+                    if (claim.rank().isEmpty() || ranked.add(new Ranked(target, claim.node(), claim.value()))) {
+                        claims.put(target, claim);
+                        requireBounded(claims.size(), "values");
+                    }
+                });
         filler.fill("", rule.output().shapes());
     }
 

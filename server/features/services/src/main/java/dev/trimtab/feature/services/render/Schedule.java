@@ -78,27 +78,37 @@ final class Schedule {
         for (Offer offer : catalog.byTarget().get(target)) {
             templates.of(offer).ifPresent(template -> {
                 for (Rule rule : template.rules()) {
-                    bySchema.forEach((schema, nodes) -> sharedLists(offer, rule, target, schema)
-                            .ifPresent(lists -> nodes.forEach(
-                                    node -> job(offer, template, rule).outdated.add(Prefix.of(node, lists)))));
+                    bySchema.forEach((schema, nodes) -> addReader(offer, template, rule, target, schema, nodes));
                 }
             });
         }
     }
 
-    /** See {@link Rule.Read#lists}. Empty if the node does not matter to the rule. */
-    private static OptionalInt sharedLists(Offer offer, Rule rule, TargetId target, SchemaNode changed) {
+    /** @param nodes the changed ones of one node of the schema */
+    private void addReader(
+            Offer offer,
+            Template template,
+            Rule rule,
+            TargetId target,
+            SchemaNode changed,
+            Collection<Instance> nodes) {
         boolean isHome = target.equals(offer.home().id());
         if (!isHome && !rule.readsTargets()) {
-            return OptionalInt.empty();
+            return;
         }
-        OptionalInt ofReads = rule.reads().stream()
+        List<Rule.Read> reads = rule.reads().stream()
                 .filter(read -> concerns(read.node(), changed))
-                .mapToInt(read -> isHome ? read.lists() : 0)
-                .min();
-        return ofReads.isEmpty() && isHome && Schemas.isWithin(rule.anchor().node(), changed)
-                ? OptionalInt.of(Schemas.lists(rule.anchor()))
-                : ofReads;
+                .toList();
+        boolean hasAnchor = isHome && Schemas.isWithin(rule.anchor().node(), changed);
+        for (Instance node : reads.isEmpty() && !hasAnchor ? List.<Instance>of() : nodes) {
+            OptionalInt lists = reads.stream()
+                    .filter(read -> !Schemas.isWithin(read.node(), changed) || read.mayConcern(node.path()))
+                    .mapToInt(read -> isHome ? read.lists() : 0)
+                    .min();
+            if (lists.isPresent() || hasAnchor) {
+                job(offer, template, rule).outdated.add(Prefix.of(node, lists.orElse(Schemas.lists(rule.anchor()))));
+            }
+        }
     }
 
     /** Any node of a choice decides whether the defaults in its cases are in use. */

@@ -1,35 +1,44 @@
 package dev.trimtab.feature.services.render;
 
+import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.InvalidValueException;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.xpath.XNode;
+import dev.trimtab.feature.services.template.Rule;
 import dev.trimtab.feature.services.template.Shape;
 import dev.trimtab.feature.services.template.Text;
 import dev.trimtab.model.PathElement;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fills the placeholders of a rule's shapes.
  *
- * @param out gets each node to claim, with its value
+ * @param out gets each claim
  */
-record ShapeFiller(XNode context, InstanceScope scope, int order, BiConsumer<NodeKey, String> out) {
+record ShapeFiller(
+        XNode context,
+        InstanceScope scope,
+        int order,
+        Rule.@Nullable Neighbour neighbour,
+        Claim.Claimant by,
+        Consumer<Claim> out) {
 
     void fill(String parent, List<Shape> shapes) {
         for (Shape shape : shapes) {
             switch (shape) {
                 case Shape.Leaf(SchemaNode leaf, String name, Text text) ->
                     text.find(context, scope)
-                            .ifPresent(value -> out.accept(new NodeKey(parent, name), canonical(leaf, text, value)));
+                            .ifPresent(value ->
+                                    out.accept(new Claim(new NodeKey(parent, name), canonical(leaf, text, value), by)));
                 case Shape.LeafList leafList -> fillValues(parent, leafList);
                 case Shape.Inner inner -> fillInner(parent, inner);
             }
@@ -38,43 +47,59 @@ record ShapeFiller(XNode context, InstanceScope scope, int order, BiConsumer<Nod
 
     private void fillValues(String parent, Shape.LeafList shape) {
         Set<String> seen = new HashSet<>();
-        for (Text text : shape.values()) {
+        for (int i = 0; i < shape.values().size(); i++) {
+            Text text = shape.values().get(i);
             for (String given : text.all(context, scope)) {
                 String value = canonical(shape.schema(), text, given);
                 if (seen.add(value)) {
-                    out.accept(NodeKey.ofValue(parent, shape.schema(), value), sortKey(shape, seen.size()));
+                    claim(
+                            NodeKey.ofValue(parent, shape.schema(), value),
+                            shape.schema(),
+                            seen.size(),
+                            shape.series().get(i));
                 }
             }
         }
     }
 
     private void fillInner(String parent, Shape.Inner shape) {
+        NodeKey node = member(parent, shape.schema(), shape.keys());
+        if (shape.isClaimed()) {
+            claim(node, shape.schema(), shape.position(), shape.series());
+        }
+        fill(node.toString(), shape.children());
+    }
+
+    private NodeKey member(String parent, SchemaNode schema, List<Text> texts) {
+        if (schema.kind() == SchemaNode.Kind.LEAF_LIST) {
+            return NodeKey.ofValue(
+                    parent,
+                    schema,
+                    canonical(schema, texts.getFirst(), texts.getFirst().require(context, scope)));
+        }
         Map<String, String> keys = new HashMap<>();
-        for (Text text : shape.keys()) {
-            SchemaNode key = shape.schema().keyNodes().get(keys.size());
+        for (Text text : texts) {
+            SchemaNode key = schema.keyNodes().get(keys.size());
             String value = canonical(key, text, text.require(context, scope));
             if (value.equals(PathElement.ANY)) {
                 throw text.fault("is '*', which cannot be a key");
             }
             keys.put(key.name(), value);
         }
-        NodeKey node = NodeKey.of(parent, new PathElement(PathResolver.pathName(shape.schema()), keys));
-        if (shape.isClaimed()) {
-            out.accept(node, sortKey(shape, shape.position()));
+        return NodeKey.of(parent, new PathElement(PathResolver.pathName(schema), keys));
+    }
+
+    private void claim(NodeKey node, SchemaNode schema, int position, int series) {
+        if (!schema.orderedByUser()) {
+            out.accept(new Claim(node, "", by));
+            return;
         }
-        fill(node.toString(), shape.children());
-    }
-
-    /** Sorts as text by the rule's order, then by the position in the rule. */
-    private String sortKey(Shape shape, int position) {
-        return shape.schema().orderedByUser()
-                ? HexFormat.of().toHexDigits(order ^ Integer.MIN_VALUE)
-                        + HexFormat.of().toHexDigits(position)
-                : "";
-    }
-
-    static boolean hasNegativeOrder(String sortKey) {
-        return (HexFormat.fromHexDigits(sortKey, 0, 2 * Integer.BYTES) ^ Integer.MIN_VALUE) < 0;
+        String sortKey = SortKeys.of(order, position);
+        if (neighbour != null && neighbour.list().equals(schema)) {
+            sortKey += new SortKeys.Side(neighbour.isBefore(), member(node.parent(), schema, neighbour.keys())).text();
+        }
+        out.accept(new Claim(
+                node, sortKey, series == Shape.FIXED ? "" : SortKeys.rank(series, scope.positions(), position), by));
     }
 
     private String canonical(SchemaNode leaf, Text text, String value) {

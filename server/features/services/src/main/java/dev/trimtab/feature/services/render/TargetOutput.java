@@ -2,6 +2,8 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.trimtab.claims.Claim;
@@ -16,7 +18,6 @@ import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.log.RecordStore;
-import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -49,7 +50,7 @@ final class TargetOutput {
     private final Workspace workspace;
     private final TargetId target;
     private final Claims before;
-    private final List<Transaction> removals;
+    private final Returns returns;
     private final RecordStore store;
     private final Set<Claim> added = new HashSet<>();
     private final Set<Claim> removed = new HashSet<>();
@@ -59,9 +60,9 @@ final class TargetOutput {
 
     private record Applied(HandChange hand, Set<NodeKey> touched, Resolution resolution, OutputWriter writer) {}
 
-    TargetOutput(Workspace workspace, TargetId target, List<Transaction> removals, RecordStore store) {
+    TargetOutput(Workspace workspace, TargetId target, Returns returns, RecordStore store) {
         this.store = store;
-        this.removals = removals;
+        this.returns = returns;
         this.workspace = workspace;
         this.target = target;
         this.before = ClaimIndex.before(workspace, target);
@@ -98,11 +99,12 @@ final class TargetOutput {
             return;
         }
         isDirty = false;
-        HandChange hand = applied == null ? HandChange.of(workspace, target, removals, store) : applied.hand();
-        SortedSet<NodeKey> touched = new TreeSet<>(redeployed);
-        Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within))
+        HandChange hand = applied == null ? HandChange.of(workspace, target, returns, store) : applied.hand();
+        Set<NodeKey> renewed = Sets.union(redeployed, reordered());
+        SortedSet<NodeKey> touched = new TreeSet<>(renewed);
+        Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within), besideDeleted(hand))
                 .forEach(claim -> touched.add(claim.node()));
-        var resolution = new Resolution(hand, before, claims(), detached(isDetached), redeployed, moved(hand.model()));
+        var resolution = new Resolution(hand, before, claims(), detached(isDetached), renewed, moved(hand.model()));
         touched.forEach(resolution::decide);
         var writer = new OutputWriter(hand, resolution);
         if (writer.hasWork() || applied != null) {
@@ -116,6 +118,34 @@ final class TargetOutput {
                 .before(target)
                 .map(earlier -> new MovedValues(earlier.served().model(), model).among(added, before))
                 .orElse(Set.of());
+    }
+
+    /** The outdated members of the ordered lists that their instance changes anyway. */
+    private Set<NodeKey> reordered() {
+        if (before.outdated().isEmpty()) {
+            return Set.of();
+        }
+        SetMultimap<NodeKey, RenderInput> changing = HashMultimap.create();
+        Stream.concat(added.stream(), removed.stream())
+                .filter(claim -> !claim.node().list().equals(claim.node())
+                        && !claim.value().isEmpty())
+                .forEach(claim -> changing.put(claim.node().list(), claim.by().instance()));
+        return before.outdated().stream()
+                .filter(node -> changing.containsEntry(
+                        node.list(), requireNonNull(before.winner(node)).by().instance()))
+                .collect(Collectors.toSet());
+    }
+
+    /** A claim in each ordered list that loses its last entries, since another one may need them as neighbours. */
+    private Stream<Claim> besideDeleted(HandChange hand) {
+        return hand.edits().stream()
+                .filter(edit -> edit instanceof Edit.Delete
+                        && PathResolver.logged(hand.model(), edit.path())
+                                .schema()
+                                .orderedByUser())
+                .map(edit -> NodeKey.of(edit.path()).list())
+                .distinct()
+                .flatMap(list -> before.within(list).limit(1));
     }
 
     private Claims claims() {

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.template;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Node;
 import dev.trimtab.engine.expression.XPathSyntaxException;
@@ -25,11 +26,21 @@ public final class Expressions {
     public static final String LABEL = "label.";
 
     private final List<LoadedModel> models;
-    private final Variables variables =
-            new Variables(new HashMap<>(), name -> name.equals(ENTERPRISE) || name.startsWith(LABEL), new HashSet<>());
+    private final Declarations declared;
+    private final Set<String> texts = new HashSet<>(Set.of(ENTERPRISE));
+    private final Variables variables;
     private final Set<Place> reads = new LinkedHashSet<>();
 
-    Expressions(List<ServedModel> models, XSchema instances) {
+    private boolean usesPosition;
+
+    Expressions(List<ServedModel> models, XSchema instances, Declarations declared) {
+        this.declared = declared;
+        this.variables = new Variables(
+                new HashMap<>(),
+                name -> texts.contains(name) || name.startsWith(LABEL),
+                declared.tables(),
+                new HashSet<>());
+        texts.addAll(declared.values().keySet());
         this.models = models.stream().map(ServedModel::model).toList();
         variables.nodes().put(INSTANCE, instances);
     }
@@ -39,9 +50,22 @@ public final class Expressions {
     }
 
     void declare(String name, XSchema node, int line) {
-        if (name.equals(ENTERPRISE) || variables.nodes().put(Members.name(name, line), node) != null) {
+        variables.nodes().put(free(name, line), node);
+    }
+
+    void declareText(String name, int line) {
+        texts.add(free(name, line));
+    }
+
+    private String free(String name, int line) {
+        if (texts.contains(name) || variables.nodes().containsKey(name)) {
             throw new DocumentException(line, "the name '" + name + "' is taken");
         }
+        return Members.name(name, line);
+    }
+
+    boolean usesPosition() {
+        return usesPosition;
     }
 
     boolean uses(String variable) {
@@ -96,6 +120,12 @@ public final class Expressions {
             }
             expression.dependencies().places().forEach(place -> checkSecret(place.schema(), leaf, line));
             reads.addAll(expression.dependencies().places());
+            for (Declarations.NamedValue value :
+                    Maps.filterKeys(declared.values(), expression::uses).values()) {
+                reads.addAll(value.reads());
+                used().addAll(value.variables());
+            }
+            usesPosition |= expression.usesPosition();
             return expression;
         } catch (UnsupportedXPathException | XPathSyntaxException e) {
             throw new DocumentException(line, "'" + text + "': " + e.getMessage());

@@ -48,6 +48,8 @@ public record Header(String title, String description, ModelId model, Map<String
                 "version",
                 "instances",
                 "allocate",
+                "tables",
+                "let",
                 "targets",
                 "rules");
     }

@@ -4,7 +4,9 @@ import com.google.common.collect.Iterables;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.xpath.TemplateExpression;
 import dev.trimtab.engine.xpath.XSchema;
+import dev.trimtab.model.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param readsTargets whether it reads targets through their variables
  * @param writes the nodes that it may claim, and their keys
  * @param variables those that its expressions use
+ * @param isOrdered whether the order in which its loops run matters
+ * @param dependsOnAnchorOrder whether a run would have to know where the anchor's entry stands. Such a rule is compiled again, without an anchor
  */
 public record Rule(
         String name,
@@ -30,9 +34,24 @@ public record Rule(
         boolean readsTargets,
         Set<SchemaNode> writes,
         Set<String> variables,
+        boolean isOrdered,
+        boolean dependsOnAnchorOrder,
         Variant variant) {
     Rule with(Variant other) {
-        return new Rule(name, line, anchor, variable, steps, output, reads, readsTargets, writes, variables, other);
+        return new Rule(
+                name,
+                line,
+                anchor,
+                variable,
+                steps,
+                output,
+                reads,
+                readsTargets,
+                writes,
+                variables,
+                isOrdered,
+                dependsOnAnchorOrder,
+                other);
     }
 
     /** The target that it writes. */
@@ -45,6 +64,9 @@ public record Rule(
 
     /** Goes on for each node. */
     public record ForEach(String variable, TemplateExpression nodes) implements Step {}
+
+    /** Names a text. It is computed when it is first used. */
+    public record Let(String variable, Text value) implements Step {}
 
     /** Goes on if a condition holds. */
     public record When(TemplateExpression condition) implements Step {}
@@ -60,12 +82,58 @@ public record Rule(
     public record Output(
             List<Shape> shapes,
             @Nullable Text priority,
-            @Nullable Text order) {}
+            @Nullable Text order,
+            @Nullable Neighbour neighbour) {}
+
+    /**
+     * The member of an ordered list before or after which the rule's members stand.
+     *
+     * @param keys in the order of the schema; of a leaf-list, the value
+     */
+    public record Neighbour(SchemaNode list, boolean isBefore, List<Text> keys) {}
 
     /**
      * A node that the rule reads.
      *
      * @param lists how many list entries from the root a changed node must share with the anchor's entry to matter to it
+     * @param entries the keys of the lists at and above the node, of which it reads one fixed entry only
      */
-    public record Read(SchemaNode node, int lists) {}
+    public record Read(SchemaNode node, int lists, Map<SchemaNode, Map<String, String>> entries) {
+        /** False for a path in another entry than those that are read. */
+        public boolean mayConcern(Path path) {
+            return entries.entrySet().stream().allMatch(entry -> {
+                int index = entry.getKey().path().elements().size() - 1;
+                Map<String, String> keys = index < path.elements().size()
+                        ? path.elements().get(index).keys()
+                        : Map.of();
+                return keys.isEmpty() || keys.equals(entry.getValue());
+            });
+        }
+    }
+
+    /** Whether its constant keys alone say that it writes what is read. */
+    public boolean surelyWrites(Read read) {
+        return surelyWrites(output.shapes(), read);
+    }
+
+    private static boolean surelyWrites(List<Shape> shapes, Read read) {
+        return shapes.stream()
+                .filter(shape -> Schemas.isWithin(read.node(), shape.schema()))
+                .anyMatch(shape -> {
+                    if (!(shape instanceof Shape.Inner inner)) {
+                        return true;
+                    }
+                    Map<String, String> keys = read.entries().get(inner.schema());
+                    boolean isRead = keys == null
+                            || inner.schema().keys().stream()
+                                    .map(keys::get)
+                                    .toList()
+                                    .equals(inner.keys().stream()
+                                            .map(Text::source)
+                                            .toList());
+                    return isRead
+                            && ((inner.isClaimed() && inner.schema().equals(read.node()))
+                                    || surelyWrites(inner.children(), read));
+                });
+    }
 }

@@ -4,11 +4,12 @@ import com.google.common.primitives.Ints;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.Node;
 import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.xpath.Place;
 import dev.trimtab.engine.xpath.TemplateExpression;
 import dev.trimtab.engine.xpath.XSchema;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,17 +29,30 @@ final class RuleCompiler {
     private final Expressions expressions;
     private final List<Rule.Step> steps = new ArrayList<>();
     private final List<Place> loops = new ArrayList<>();
+    private final boolean mayAnchor;
+
+    /** The ordered lists that its loops pass, and the named values that come from them. */
+    private final Set<XSchema> orderedLists = new HashSet<>();
+
+    private final Set<String> orderedValues = new HashSet<>();
     private XSchema anchor;
     private XSchema context;
     private String variable = "";
     private boolean hasTargets;
 
-    RuleCompiler(Node node, List<ServedModel> models, XSchema instances, Map<String, Template.Selector> selectors) {
+    /** @param mayAnchor whether the first loop may become the anchor */
+    RuleCompiler(
+            Node node,
+            Expressions expressions,
+            XSchema instances,
+            Map<String, Template.Selector> selectors,
+            boolean mayAnchor) {
         this.rule = Members.of(
                 node,
                 "a rule",
                 "name",
                 "for-each",
+                "let",
                 "when",
                 "must",
                 "error-message",
@@ -49,16 +63,19 @@ final class RuleCompiler {
                 "path",
                 "value",
                 "priority",
-                "order");
+                "order",
+                "before",
+                "after");
         this.instances = instances;
         this.anchor = instances;
         this.context = instances;
         this.selectors = selectors;
         this.target = target(rule.require("target"), selectors);
-        this.expressions = new Expressions(models, instances);
+        this.expressions = expressions;
+        this.mayAnchor = mayAnchor;
     }
 
-    private static Template.Selector target(Node name, Map<String, Template.Selector> selectors) {
+    static Template.Selector target(Node name, Map<String, Template.Selector> selectors) {
         Template.Selector found = selectors.get(Members.text(name));
         if (found == null) {
             throw new DocumentException(
@@ -74,6 +91,7 @@ final class RuleCompiler {
                 .filter(one -> one.labels() == null || one.equals(target))
                 .forEach(expressions::declare);
         rule.find("for-each").ifPresent(this::addLoops);
+        Declarations.namedValues(rule).forEach(this::addValue);
         rule.find("when").ifPresent(node -> add(new Rule.When(expressions.condition(node, context))));
         if (rule.find("must").isPresent() || rule.find("error-message").isPresent()) {
             add(new Rule.Must(
@@ -81,7 +99,7 @@ final class RuleCompiler {
                     expressions.text(rule.require("error-message"), context)));
         }
         selectTargets();
-        var shapes = new ShapeCompiler(expressions, context);
+        var shapes = new ShapeCompiler(expressions, context, this::followsOrder);
         Rule.Output output = output(shapes);
         Set<Place> places = new LinkedHashSet<>(expressions.reads());
         selectorReads.forEach((alias, reads) -> {
@@ -90,6 +108,10 @@ final class RuleCompiler {
             }
         });
         boolean readsTargets = selectors.keySet().stream().anyMatch(expressions::uses);
+        boolean isOrdered = shapes.hasSeries() || expressions.usesPosition();
+        boolean dependsOnAnchorOrder = !anchor.equals(instances)
+                && isOrdered
+                && (loops.isEmpty() || orderedLists.stream().anyMatch(anchor::isWithin));
         return new Rule(
                 name,
                 rule.line(),
@@ -101,6 +123,8 @@ final class RuleCompiler {
                 readsTargets,
                 shapes.writes(),
                 expressions.used(),
+                isOrdered,
+                dependsOnAnchorOrder,
                 Variant.ONLY);
     }
 
@@ -110,7 +134,10 @@ final class RuleCompiler {
                 rule.require("path"),
                 rule.find("value").orElse(new Node.Mapping(rule.line(), Map.of())));
         Text order = number("order");
+        Rule.Neighbour neighbour = neighbour(compiler);
         if (order == null
+                && neighbour == null
+                && !compiler.hasSeries()
                 && compiler.endsInOrderedList()
                 && rule.find("for-each").isPresent()) {
             throw new DocumentException(
@@ -120,7 +147,41 @@ final class RuleCompiler {
             throw new DocumentException(
                     order.line(), "'order' has no effect: the rule writes no list in the user's order");
         }
-        return new Rule.Output(shapes, number("priority"), order);
+        return new Rule.Output(shapes, number("priority"), order, neighbour);
+    }
+
+    private Rule.@Nullable Neighbour neighbour(ShapeCompiler compiler) {
+        Optional<Node> before = rule.find("before");
+        if (before.isPresent() && rule.find("after").isPresent()) {
+            throw new DocumentException(before.get().line(), "a rule has 'before' or 'after', not both");
+        }
+        return before.or(() -> rule.find("after"))
+                .map(node -> compiler.neighbour(node, before.isPresent()))
+                .orElse(null);
+    }
+
+    private void addValue(String name, Node node) {
+        Text value = expressions.text(node, context);
+        add(new Rule.Let(name, value));
+        expressions.declareText(name, node.line());
+        if (followsOrder(value)) {
+            orderedValues.add(name);
+        }
+    }
+
+    private boolean followsOrder(Text text) {
+        return text.expressions().stream()
+                .anyMatch(expression -> expression.usesPosition()
+                        || orderedValues.stream().anyMatch(expression::uses)
+                        || expression
+                                .looksAt()
+                                .anyMatch(node -> orderedLists.stream().anyMatch(node::isWithin)));
+    }
+
+    private void noteOrderedLists(XSchema loop, XSchema start) {
+        Schemas.line(loop).stream()
+                .filter(node -> node.node().orderedByUser() && !start.isWithin(node))
+                .forEach(orderedLists::add);
     }
 
     private @Nullable Text number(String member) {
@@ -147,7 +208,8 @@ final class RuleCompiler {
 
     private XSchema addLoop(String name, Node node) {
         Optional<XSchema> list = Schemas.below(instances, Members.text(node)).filter(Schemas::isList);
-        if (list.isPresent() && steps.isEmpty() && anchor.equals(instances)) {
+        if (mayAnchor && list.isPresent() && steps.isEmpty() && anchor.equals(instances)) {
+            noteOrderedLists(list.get(), instances);
             anchor = list.get();
             variable = name;
             return anchor;
@@ -158,6 +220,7 @@ final class RuleCompiler {
         }
         add(new Rule.ForEach(name, nodes));
         loops.addAll(nodes.results());
+        nodes.results().forEach(place -> noteOrderedLists(place.schema(), place.pivot()));
         return loops.getLast().schema();
     }
 
@@ -183,14 +246,23 @@ final class RuleCompiler {
     private Set<Rule.Read> reads(Set<Place> places) {
         int ofLoops = loops.stream().mapToInt(this::sharedLists).min().orElse(Integer.MAX_VALUE);
         Set<Rule.Read> reads = new LinkedHashSet<>();
-        places.forEach(place -> reads.add(new Rule.Read(place.schema().node(), Math.min(ofLoops, sharedLists(place)))));
+        places.forEach(place ->
+                reads.add(new Rule.Read(place.schema().node(), Math.min(ofLoops, sharedLists(place)), entries(place))));
         Controls controls = Controls.of(instances).orElseThrow();
         Stream.of(controls.mode(), controls.adopt())
-                .forEach(leaf -> reads.add(new Rule.Read(leaf.node(), Schemas.lists(instances))));
+                .forEach(leaf -> reads.add(new Rule.Read(leaf.node(), Schemas.lists(instances), Map.of())));
         return reads;
     }
 
     private int sharedLists(Place place) {
         return Schemas.lists(anchor.isWithin(place.pivot()) ? place.pivot() : anchor);
+    }
+
+    private static Map<SchemaNode, Map<String, String>> entries(Place place) {
+        Map<SchemaNode, Map<String, String>> entries = new HashMap<>();
+        if (place.keyed() != null) {
+            place.keyed().constants().forEach((list, keys) -> entries.put(list.node(), keys));
+        }
+        return entries;
     }
 }

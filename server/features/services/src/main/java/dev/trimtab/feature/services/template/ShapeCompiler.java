@@ -14,15 +14,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Checks the path and the value of one rule against the model of its target. */
 final class ShapeCompiler {
     private final Expressions expressions;
     private final XSchema context;
     private final Set<SchemaNode> writes = new LinkedHashSet<>();
+    private final Predicate<Text> followsOrder;
     private boolean endsInOrderedList;
+    private boolean hasSeries;
 
-    ShapeCompiler(Expressions expressions, XSchema context) {
+    /** @param followsOrder whether a text comes from a loop over an ordered list */
+    ShapeCompiler(Expressions expressions, XSchema context, Predicate<Text> followsOrder) {
+        this.followsOrder = followsOrder;
         this.expressions = expressions;
         this.context = context;
     }
@@ -33,6 +38,39 @@ final class ShapeCompiler {
 
     boolean endsInOrderedList() {
         return endsInOrderedList;
+    }
+
+    /** Whether members of an ordered list take their order from a loop. */
+    boolean hasSeries() {
+        return hasSeries;
+    }
+
+    /** Reads {@code before} or {@code after}: a key, or a mapping of keys, in the outermost ordered list that the rule writes. */
+    Rule.Neighbour neighbour(Node node, boolean isBefore) {
+        List<SchemaNode> ordered =
+                writes.stream().filter(SchemaNode::orderedByUser).toList();
+        if (ordered.isEmpty() || !ordered.stream().allMatch(one -> Schemas.isWithin(one, ordered.getFirst()))) {
+            throw new DocumentException(
+                    node.line(), "'before' and 'after' need a rule that writes one list in the user's order");
+        }
+        SchemaNode list = ordered.getFirst();
+        if (list.keys().size() <= 1 && !(node instanceof Node.Mapping)) {
+            return new Rule.Neighbour(
+                    list,
+                    isBefore,
+                    List.of(text(list.keys().isEmpty() ? list : list.keyNodes().getFirst(), node)));
+        }
+        Members keys =
+                Members.of(node, "an entry of " + list.path(), list.keys().toArray(String[]::new));
+        if (keys.all().isEmpty()) {
+            throw new DocumentException(node.line(), "'before' and 'after' name an entry");
+        }
+        return new Rule.Neighbour(
+                list,
+                isBefore,
+                list.keyNodes().stream()
+                        .map(key -> text(key, keys.require(key.name())))
+                        .toList());
     }
 
     List<Shape> compile(SchemaNode root, Node path, Node value) {
@@ -62,9 +100,14 @@ final class ShapeCompiler {
                 .toList();
         return List.of(
                 isLast
-                        ? claimed(node, keys, 0, children(node, value, false))
+                        ? claimed(node, keys, 0, series(node, keys, 0, Shape.FIXED), children(node, value, false))
                         : new Shape.Inner(
-                                node, keys, false, 0, along(node, path.subList(1, path.size()), line, value)));
+                                node,
+                                keys,
+                                false,
+                                0,
+                                Shape.FIXED,
+                                along(node, path.subList(1, path.size()), line, value)));
     }
 
     private static SchemaNode child(SchemaNode parent, String name, int line) {
@@ -103,8 +146,9 @@ final class ShapeCompiler {
             case CONTAINER ->
                 List.of(
                         node.presence()
-                                ? claimed(node, List.of(), 0, children(node, value, false))
-                                : new Shape.Inner(node, List.of(), false, 0, children(node, value, false)));
+                                ? claimed(node, List.of(), 0, Shape.FIXED, children(node, value, false))
+                                : new Shape.Inner(
+                                        node, List.of(), false, 0, Shape.FIXED, children(node, value, false)));
             case ANYDATA, ROOT ->
                 throw new DocumentException(
                         value.line(), node.path() + " has no schema, so a template cannot write it");
@@ -116,27 +160,41 @@ final class ShapeCompiler {
             throw new DocumentException(value.line(), "a template cannot write the secret leaf-list " + node.path());
         }
         writes.add(node);
-        List<Node> items = Members.oneOrMore(value);
-        return new Shape.LeafList(
-                node, items.stream().map(item -> text(node, item)).toList());
+        List<Text> values =
+                Members.oneOrMore(value).stream().map(item -> text(node, item)).toList();
+        List<Integer> series = new ArrayList<>();
+        for (Text text : values) {
+            series.add(series(node, List.of(text), series.size(), series.isEmpty() ? Shape.FIXED : series.getLast()));
+        }
+        return new Shape.LeafList(node, values, series);
     }
 
     private List<Shape> entries(SchemaNode list, List<Node> items) {
         List<Shape> entries = new ArrayList<>();
+        int series = Shape.FIXED;
         for (Node item : items) {
             var members = new Members(item.line(), Members.mapping(item, "an entry of " + list.path()));
             List<Text> keys = list.keyNodes().stream()
                     .map(key -> text(key, members.require(key.name())))
                     .toList();
-            entries.add(claimed(list, keys, entries.size(), children(list, item, true)));
+            series = series(list, keys, entries.size(), series);
+            entries.add(claimed(list, keys, entries.size(), series, children(list, item, true)));
         }
         return entries;
     }
 
-    private Shape claimed(SchemaNode node, List<Text> keys, int position, List<Shape> children) {
+    private int series(SchemaNode list, List<Text> keys, int position, int previous) {
+        if (!list.orderedByUser() || keys.stream().noneMatch(followsOrder)) {
+            return Shape.FIXED;
+        }
+        hasSeries = true;
+        return previous == Shape.FIXED ? position : previous;
+    }
+
+    private Shape claimed(SchemaNode node, List<Text> keys, int position, int series, List<Shape> children) {
         writes.add(node);
         writes.addAll(node.keyNodes());
-        return new Shape.Inner(node, keys, true, position, children);
+        return new Shape.Inner(node, keys, true, position, series, children);
     }
 
     private Text text(SchemaNode leaf, Node value) {

@@ -23,6 +23,7 @@ public record Template(
         Header header,
         XSchema instances,
         Controls controls,
+        Declarations declared,
         Map<String, Selector> targets,
         List<Pool> pools,
         List<Rule> rules,
@@ -59,6 +60,7 @@ public record Template(
      * @param entry the innermost list above the leaf
      * @param range null for the leaf's whole pool
      * @param skipped give the values that are in use elsewhere
+     * @param shared the targets on which the values are unique among all enterprises; null if each has its own
      */
     public record Pool(
             XSchema entry,
@@ -66,11 +68,12 @@ public record Template(
             @Nullable Text range,
             int length,
             List<Text> skipped,
+            @Nullable Selector shared,
             List<SchemaNode> reads,
             Set<String> variables,
             Variant variant) {
         Pool with(Variant other) {
-            return new Pool(entry, leaf, range, length, skipped, reads, variables, other);
+            return new Pool(entry, leaf, range, length, skipped, shared, reads, variables, other);
         }
     }
 

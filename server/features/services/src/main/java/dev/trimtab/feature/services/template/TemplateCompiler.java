@@ -41,30 +41,41 @@ final class TemplateCompiler {
     private final Map<String, Set<Place>> selectorReads = new HashMap<>();
     private final Set<String> variables = new HashSet<>();
 
+    private final XSchema instances;
+    private final Declarations declared;
+
     TemplateCompiler(String text, Function<ModelId, Optional<ServedModel>> served) {
         this.header = Header.of(text);
         this.document = Header.document(text);
         this.served = served;
+        this.instances =
+                instances(model(header.model(), document.require("model").line()), document.require("instances"));
+        this.declared = Declarations.of(document, models, instances);
     }
 
     Template compile(Collection<ModelId> inUse) {
-        XSchema instances =
-                instances(model(header.model(), document.require("model").line()), document.require("instances"));
+
         Members.mapping(document.require("targets"), "'targets'")
-                .forEach((alias, node) -> addSelector(alias, Header.target(node), instances));
+                .forEach((alias, node) -> addSelector(alias, Header.target(node)));
         var versions = new Versions(selectors, models.getFirst(), inUse, served);
         List<Template.Pool> pools = document.find("allocate").stream()
                 .flatMap(all -> Members.items(all, "'allocate'").stream())
-                .flatMap(node ->
-                        versions
-                                .ofPool(node.line(), (chosen, targets) -> pool(node, instances, chosen, targets))
-                                .stream())
+                .flatMap(
+                        node -> versions.ofPool(node.line(), (chosen, targets) -> pool(node, chosen, targets)).stream())
                 .toList();
-        List<Rule> rules = rules(instances, versions);
+        List<Rule> rules = rules(versions);
         pools.forEach(pool -> variables.addAll(pool.variables()));
         rules.forEach(rule -> variables.addAll(rule.variables()));
         return new Template(
-                header, instances, Controls.of(instances).orElseThrow(), selectors, pools, rules, models, labels());
+                header,
+                instances,
+                Controls.of(instances).orElseThrow(),
+                declared,
+                selectors,
+                pools,
+                rules,
+                models,
+                labels());
     }
 
     private Set<String> labels() {
@@ -93,11 +104,11 @@ final class TemplateCompiler {
         return list;
     }
 
-    private void addSelector(String alias, Members target, XSchema instances) {
+    private void addSelector(String alias, Members target) {
         List<ModelId> written = requireNonNull(header.targets().get(alias));
         List<ServedModel> named =
                 written.stream().map(id -> model(id, target.line())).toList();
-        var expressions = new Expressions(models, instances);
+        var expressions = new Expressions(models, instances, declared);
         Text name = target.find("name")
                 .map(node -> expressions.text(node, instances))
                 .orElse(null);
@@ -110,9 +121,8 @@ final class TemplateCompiler {
         selectorReads.put(alias, expressions.reads());
     }
 
-    private Template.Pool pool(
-            Node node, XSchema instances, List<ServedModel> chosen, Map<String, Template.Selector> targets) {
-        Members members = Members.of(node, "an allocation", "leaf", "pool", "length", "skip");
+    private Template.Pool pool(Node node, List<ServedModel> chosen, Map<String, Template.Selector> targets) {
+        Members members = Members.of(node, "an allocation", "leaf", "pool", "length", "skip", "target");
         XSchema leaf = Schemas.below(instances, members.text("leaf"))
                 .filter(found ->
                         !found.node().isKey() && models.getFirst().validator().canAllocate(found.node()))
@@ -127,7 +137,7 @@ final class TemplateCompiler {
         if (length == null || length < 0 || length > 128) {
             throw new DocumentException(members.require("length").line(), "'length' is a number from 1 to 128");
         }
-        var expressions = new Expressions(chosen, instances);
+        var expressions = new Expressions(chosen, instances, declared);
         targets.values().stream().filter(one -> one.labels() == null).forEach(expressions::declare);
         Text range =
                 members.find("pool").map(text -> expressions.text(text, entry)).orElse(null);
@@ -140,7 +150,10 @@ final class TemplateCompiler {
                 .toList();
         List<SchemaNode> reads =
                 expressions.reads().stream().map(place -> place.schema().node()).toList();
-        return new Template.Pool(entry, leaf, range, length, skipped, reads, expressions.used(), Variant.ONLY);
+        Template.Selector shared = members.find("target")
+                .map(name -> RuleCompiler.target(name, selectors))
+                .orElse(null);
+        return new Template.Pool(entry, leaf, range, length, skipped, shared, reads, expressions.used(), Variant.ONLY);
     }
 
     private static boolean isPool(String text) {
@@ -150,7 +163,7 @@ final class TemplateCompiler {
                 : text.contains("/") && IpPrefix.parse(text) != null;
     }
 
-    private List<Rule> rules(XSchema instances, Versions versions) {
+    private List<Rule> rules(Versions versions) {
         List<Node> nodes = Members.items(document.require("rules"), "'rules'");
         if (nodes.isEmpty() || nodes.size() > RULES_MAX) {
             throw new DocumentException(
@@ -159,13 +172,17 @@ final class TemplateCompiler {
         Map<String, List<Rule>> rules = new LinkedHashMap<>();
         for (Node node : nodes) {
             var members = new Members(node.line(), Members.mapping(node, "a rule"));
-            List<Rule> variants = versions.ofRule(
-                    members,
-                    (chosen, targets) -> new RuleCompiler(node, chosen, instances, targets).compile(selectorReads));
+            List<Rule> variants = versions.ofRule(members, (chosen, targets) -> rule(node, chosen, targets, true));
             if (rules.put(members.text("name"), variants) != null) {
                 throw new DocumentException(node.line(), "two rules have the name '" + members.text("name") + "'");
             }
         }
         return rules.values().stream().flatMap(List::stream).toList();
+    }
+
+    private Rule rule(Node node, List<ServedModel> chosen, Map<String, Template.Selector> targets, boolean mayAnchor) {
+        Rule rule = new RuleCompiler(node, new Expressions(chosen, instances, declared), instances, targets, mayAnchor)
+                .compile(selectorReads);
+        return rule.dependsOnAnchorOrder() ? rule(node, chosen, targets, false) : rule;
     }
 }

@@ -96,7 +96,7 @@ public record Text(String source, int line, List<String> literals, List<Template
     /** The order of stored entries is arbitrary, so only one leaf-list in the user's order keeps its own. */
     private static List<String> values(TemplateExpression expression, XNode context, Bindings variables) {
         if (!expression.givesNodes()) {
-            return List.of(expression.text(context, variables));
+            return expression.text(context, variables).map(List::of).orElse(List.of());
         }
         List<XNode> nodes = expression.nodes(context, variables);
         if (nodes.size() == 1) {
