@@ -543,6 +543,8 @@ components:
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do that an undo cannot repair; left out where there is nothing.'}
         previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: 'What adapters would do, as in a dry run; left out where none tells.'}
         objections: {type: array, items: {$ref: '#/components/schemas/ApiObjection'}, description: As in the answer to a dry run.}
+        warnings: {type: array, items: {type: string}, description: As in the answer to a dry run.}
+        transfers: {type: array, items: {$ref: '#/components/schemas/ApiTransfer'}, description: As in the answer to a dry run.}
         valid: {type: boolean, description: Whether there are no violations. What an admission check would refuse is one.}
     ChangeSetConflict:
       type: object

@@ -48,6 +48,51 @@ paths:
                   instances: {type: array, items: {$ref: '#/components/schemas/ServiceInstance'}}
                   next: {type: string, description: Left out on the last page.}
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/services/{name}/choices:
+    parameters:
+      - {name: name, in: path, required: true, description: The service., schema: {type: string}}
+    post:
+      operationId: listServiceChoices
+      x-right: known
+      tags: [services]
+      summary: List the targets, labels or entries that a leaf of an instance can name
+      description: It changes nothing.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              title: ServiceChoicesRequest
+              type: object
+              required: [target, leaf]
+              properties:
+                target: {type: string, description: It holds the instance.}
+                leaf: {type: string, description: One of the service's `picked`.}
+                text: {type: string, description: Only the values that have it in them.}
+                given:
+                  type: array
+                  description: What the instance has so far, such as the device whose ports are wanted.
+                  maxItems: 1000
+                  items:
+                    title: ServiceGivenValue
+                    type: object
+                    required: [leaf, value]
+                    properties:
+                      leaf: {type: string}
+                      value: {type: string}
+      responses:
+        <<: *read-one
+        '200':
+          description: Up to 200 of those that the caller may read.
+          content:
+            application/json:
+              schema:
+                title: ServiceChoices
+                type: object
+                required: [values]
+                properties:
+                  values: {type: array, items: {type: string}}
+        '409': {$ref: '#/components/responses/Conflict'}
 
 components:
   schemas:
@@ -74,6 +119,8 @@ components:
               enterprise: {type: string}
               instances: {type: integer}
               mayWrite: {type: boolean}
+        picked: {type: array, items: {type: string}, description: The leaves below an instance that have choices.}
+        labels: {type: array, items: {type: string}, description: The labels that each offer needs.}
     ServiceStatus:
       type: string
       enum: [no-backend, in-sync, not-verified, overruled, overridden, outdated, pending, drifted, unreachable, refused, suspended, detached]

@@ -85,6 +85,7 @@ variables:
     - "{fixed: 192.0.2.1, k: $key}"
     - "{mtu: $mtu, priority: 1}"
     - "{filtered: true, service: {adopt: true}}"
+    - "{vlan: 30, service: {adopt: true}}"
   edit: ["$instance/mtu $mtu", "$instance/mtu $mtu", "$instance/filtered true", "$instance/filtered false", "$instance/search [b, a]"]
   tuning: ["acme /item[name=$name]/mtu $mtu"]
   write:

@@ -3,6 +3,7 @@ package dev.trimtab.cli.common;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Mixin;
 
 /** Sends a change, and prints what it led to. */
 public final class ChangeOutput {
+    private static final int WARNINGS_SHOWN = 20;
+
     private final Terminal terminal;
     private final ChangePrinter printer;
     private final Function<JsonNode, List<String>> summary;
@@ -94,6 +97,7 @@ public final class ChangeOutput {
                     .addAll(options.dryRun() ? printer.wouldChange(change) : ChangeText.committed(change))
                     .toList();
         });
+        warn(terminal, answer);
         if (options.waits() && answer.pending()) {
             if (output.forPeople()) {
                 terminal.err()
@@ -107,5 +111,18 @@ public final class ChangeOutput {
                 .valueStream()
                 .anyMatch(target -> target.path("status").asText().equals("differs"));
         return differs ? ExitCode.DIFFERENT : ExitCode.OK;
+    }
+
+    /** Prints the first warnings of an answer. */
+    public static void warn(Terminal terminal, Answer answer) {
+        List<String> warnings = answer.body()
+                .path("warnings")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+        warnings.stream().limit(WARNINGS_SHOWN).map(Plain::of).forEach(terminal::warn);
+        if (warnings.size() > WARNINGS_SHOWN) {
+            terminal.warn((warnings.size() - WARNINGS_SHOWN) + " more; the answer in JSON has all");
+        }
     }
 }

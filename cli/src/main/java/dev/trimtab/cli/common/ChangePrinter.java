@@ -31,6 +31,7 @@ public final class ChangePrinter {
     List<String> plan(ApiChangeDto change) {
         return Stream.of(
                         ChangeText.difference(change.targets()),
+                        ChangeText.transfers(change.transfersOrEmpty()),
                         ChangeText.previews(change.previewsOrEmpty()),
                         ChangeText.objections(change.objectionsOrEmpty()),
                         ChangeText.effects(change.effectsOrEmpty()))

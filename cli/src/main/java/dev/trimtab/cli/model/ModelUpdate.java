@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.grammar.Declaration;
@@ -82,7 +83,7 @@ final class ModelUpdate {
         var call = Call.of(ModelsApi.ADD_MODEL, present.name(), version)
                 .rawBody(entry)
                 .longerBy(ModelsAddCommand.LOAD_MAX);
-        ModelsAddCommand.warn(terminal, api.send(call.request()), present.name(), version);
+        ChangeOutput.warn(terminal, api.send(call.request()));
         terminal.err().println("trimtab: model " + present.name() + " " + version + " is added");
     }
 

@@ -13,7 +13,6 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
-import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.credentials.CredentialsApi;
 import dev.trimtab.contract.credentials.DeviceModelDto;
 import dev.trimtab.contract.credentials.DeviceModelRequestDto;
@@ -42,7 +41,6 @@ final class ModelsAddCommand implements Callable<Integer> {
     static final Duration LOAD_MAX = Duration.ofMinutes(20);
 
     private static final String LENIENT = "lenient";
-    private static final int WARNINGS_SHOWN = 20;
 
     @Mixin
     private final ServerOptions server;
@@ -167,20 +165,11 @@ final class ModelsAddCommand implements Callable<Integer> {
                         device == null ? new YangFiles(files, terminal::warn).wholeEntry(implemented) : sources,
                         false);
             }
-            warn(terminal, answer, name, version);
-            return options.dryRun()
-                    ? output.print(answer, "model " + name + " " + version + " loads; nothing was changed")
-                    : output.print(answer, options);
-        }
-    }
-
-    /** Prints the first warnings about a model that was added. */
-    static void warn(Terminal terminal, Answer added, String name, String version) {
-        List<String> warnings = ApiChangeDto.of(added.body()).warningsOrEmpty();
-        warnings.stream().limit(WARNINGS_SHOWN).map(Plain::of).forEach(terminal::warn);
-        if (warnings.size() > WARNINGS_SHOWN) {
-            terminal.warn(
-                    (warnings.size() - WARNINGS_SHOWN) + " more; 'models show " + name + " " + version + "' has all");
+            if (!options.dryRun()) {
+                return output.print(answer, options);
+            }
+            ChangeOutput.warn(terminal, answer);
+            return output.print(answer, "model " + name + " " + version + " loads; nothing was changed");
         }
     }
 

@@ -11,6 +11,7 @@ import dev.trimtab.contract.common.ApiPendingCommitDto;
 import dev.trimtab.contract.common.ApiPreviewDto;
 import dev.trimtab.contract.common.ApiProblemDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.common.ApiTransferDto;
 import dev.trimtab.contract.transactions.TransactionDto;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +70,19 @@ public final class ChangeText {
             lines.addFirst(new Line(Kind.OTHER, "effects that an undo cannot repair:"));
         }
         return lines;
+    }
+
+    /** The values that services would adopt or detach. */
+    public static List<Line> transfers(List<ApiTransferDto> transfers) {
+        return transfers.stream()
+                .map(one -> Line.of(
+                        Kind.OTHER,
+                        "{}: would {} {}{}",
+                        one.target(),
+                        one.kind(),
+                        one.path(),
+                        Plain.part(" = {}", one.value())))
+                .toList();
     }
 
     /** Why a change would not be committed as it is. */

@@ -291,6 +291,7 @@ final class RefusalsTest {
         "POST,   /api/v1/loops/absent/release,                     404, 404",
         "GET,    /api/v1/services,                                 200, 200",
         "GET,    /api/v1/services/absent/instances,                404, 404",
+        "POST,   /api/v1/services/absent/choices,                  404, 404",
         "GET,    /api/v1/controllers,                              403, 403",
         "GET,    /openapi/api/v1.json,                             200, 200",
         "GET,    /openapi/aether/absent.json,                      404, 404",

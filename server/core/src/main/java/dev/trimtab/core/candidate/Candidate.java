@@ -2,6 +2,7 @@ package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.Base;
@@ -40,7 +41,8 @@ public record Candidate(
         Map<TargetId, Part> parts,
         Map<TargetId, Base> reads,
         boolean needsSameSystem,
-        ModelChanges models) {
+        ModelChanges models,
+        Notices notices) {
 
     /**
      * One target's share.
@@ -153,7 +155,7 @@ public record Candidate(
                 busy.put(target, part);
             }
         });
-        return new Candidate(id, pending, busy, others, needsSameSystem, models);
+        return new Candidate(id, pending, busy, others, needsSameSystem, models, notices);
     }
 
     public Map<TargetId, TargetChange> changes() {
@@ -180,7 +182,7 @@ public record Candidate(
         }
         Map<TargetId, Base> others = new HashMap<>(reads);
         others.put(TargetId.SYSTEM, present);
-        return new Candidate(id, pending, parts, others, needsSameSystem, models);
+        return new Candidate(id, pending, parts, others, needsSameSystem, models, notices);
     }
 
     public Append append(byte[] payload, List<RecordChange> records) {

@@ -4,6 +4,7 @@ import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.feed.Targets;
@@ -54,6 +55,7 @@ public final class CandidateBuilder {
     private final LinkCheck links;
     private final WorkingMemory memory;
     private final PartBuilder partBuilder;
+    private Notices notices = Notices.NONE;
 
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending) {
         this(catalogs, trees, pending, new Mistakes(pending.command()));
@@ -125,7 +127,8 @@ public final class CandidateBuilder {
                 parts,
                 reads,
                 links.readsAllTargets() || links.reads().containsKey(TargetId.SYSTEM),
-                models);
+                models,
+                notices);
     }
 
     /** References between targets are checked last, on what all targets come to. */
@@ -208,7 +211,9 @@ public final class CandidateBuilder {
         mistakes.failIfAny();
         var workspace = new Workspace(pending.command(), systemBase, trees, targets, models, drafts, mistakes);
         try {
-            return Map.copyOf(memory.charging(() -> renderer.render(workspace)));
+            Map<TargetId, Rendered> rendered = Map.copyOf(memory.charging(() -> renderer.render(workspace)));
+            notices = workspace.notices();
+            return rendered;
         } catch (RecordChangedException | MistakesException e) {
             throw e;
         } catch (FailureException e) {

@@ -57,7 +57,13 @@ public final class Previews {
             after.put(target, Optional.of(snapshot(part)));
         });
         builder.removed().forEach(tree -> after.put(tree.target(), Optional.empty()));
-        return new Preview(bases, after, candidate.withoutIdle().changes(), mistakes.refused(), mistakes.broken());
+        return new Preview(
+                bases,
+                after,
+                candidate.withoutIdle().changes(),
+                mistakes.refused(),
+                mistakes.broken(),
+                candidate.notices());
     }
 
     private TargetSnapshot snapshot(Candidate.Part part) {

@@ -2,6 +2,7 @@ package dev.trimtab.core.candidate;
 
 import com.google.common.collect.Maps;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Base;
 import dev.trimtab.core.port.render.RenderState;
@@ -21,6 +22,7 @@ public final class Workspace {
     private final Map<TargetId, TargetDraft> drafts;
     private final Mistakes mistakes;
     private final Map<TargetId, WorkingTree.BaseSnapshot> grounds = new HashMap<>();
+    private Notices notices = Notices.NONE;
 
     Workspace(
             Command command,
@@ -109,6 +111,15 @@ public final class Workspace {
                     .orElseThrow(() -> Targets.notFound(target));
             return new TargetDraft(baseSnapshot, Optional.empty(), List.of(), mistakes);
         });
+    }
+
+    /** Sets what the answer to the command tells its author. */
+    public void tell(Notices all) {
+        notices = all;
+    }
+
+    Notices notices() {
+        return notices;
     }
 
     Map<TargetId, Base> reads() {

@@ -29,7 +29,8 @@ public record CommitResult(
         List<DestructiveEffect> effects,
         boolean isUndo,
         List<Objection> objections,
-        Map<TargetId, Revision> hidden) {
+        Map<TargetId, Revision> hidden,
+        Notices notices) {
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
@@ -39,31 +40,35 @@ public record CommitResult(
     }
 
     public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
-        this(index, time, targets, List.of(), List.of(), false, List.of(), Map.of());
+        this(index, time, targets, List.of(), List.of(), false, List.of(), Map.of(), Notices.NONE);
     }
 
     public CommitResult withAllocated(List<Allocated> values) {
-        return new CommitResult(index, time, targets, values, effects, isUndo, objections, hidden);
+        return new CommitResult(index, time, targets, values, effects, isUndo, objections, hidden, notices);
     }
 
     public CommitResult withTargets(Map<TargetId, TargetChange> others) {
-        return new CommitResult(index, time, others, allocated, effects, isUndo, objections, hidden);
+        return new CommitResult(index, time, others, allocated, effects, isUndo, objections, hidden, notices);
     }
 
     public CommitResult withHidden(Map<TargetId, Revision> others) {
-        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, others);
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, others, notices);
     }
 
     public CommitResult withEffects(List<DestructiveEffect> others) {
-        return new CommitResult(index, time, targets, allocated, others, isUndo, objections, hidden);
+        return new CommitResult(index, time, targets, allocated, others, isUndo, objections, hidden, notices);
     }
 
     public CommitResult asUndo(boolean undoes) {
-        return new CommitResult(index, time, targets, allocated, effects, undoes, objections, hidden);
+        return new CommitResult(index, time, targets, allocated, effects, undoes, objections, hidden, notices);
     }
 
     public CommitResult withObjections(List<Objection> others) {
-        return new CommitResult(index, time, targets, allocated, effects, isUndo, others, hidden);
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, others, hidden, notices);
+    }
+
+    public CommitResult withNotices(Notices others) {
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, hidden, others);
     }
 
     /** Throws the first denial of a dry run, but for those of some checks. */

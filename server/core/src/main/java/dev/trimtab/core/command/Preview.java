@@ -22,7 +22,8 @@ public record Preview(
         Map<TargetId, Optional<TargetSnapshot>> targets,
         Map<TargetId, TargetChange> changes,
         List<Mistake> refused,
-        List<Mistake> broken) {
+        List<Mistake> broken,
+        Notices notices) {
     public Preview {
         bases = Map.copyOf(bases);
         targets = Map.copyOf(targets);
@@ -38,6 +39,6 @@ public record Preview(
      * @param told makes of mistakes what they may know
      */
     public Preview seen(Map<TargetId, TargetChange> visible, UnaryOperator<List<Mistake>> told) {
-        return new Preview(bases, targets, visible, told.apply(refused), told.apply(broken));
+        return new Preview(bases, targets, visible, told.apply(refused), told.apply(broken), notices);
     }
 }

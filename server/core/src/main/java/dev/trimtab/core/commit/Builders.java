@@ -66,8 +66,9 @@ final class Builders {
             }
             return reply(Reply.of(
                     pending,
-                    new Attempt.Done(
-                            new CommitResult(0, now, candidate.changes()).withObjections(decision.objections()))));
+                    new Attempt.Done(new CommitResult(0, now, candidate.changes())
+                            .withObjections(decision.objections())
+                            .withNotices(candidate.notices()))));
         } catch (UnansweredException e) {
             pending.result().complete(new Attempt.Unanswered(e.questions()));
             return Optional.empty();

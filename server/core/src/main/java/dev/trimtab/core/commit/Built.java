@@ -66,9 +66,10 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
                         switch (outcome) {
                             case CommitOutcome.Committed(long index) ->
                                 new Attempt.Done(new CommitResult(
-                                        index,
-                                        transaction.time(),
-                                        transaction.at(index).targets()));
+                                                index,
+                                                transaction.time(),
+                                                transaction.at(index).targets())
+                                        .withNotices(candidate.notices()));
                             case CommitOutcome.Conflict _ -> new Attempt.Overtaken();
                             case CommitOutcome.RecordConflict(String key) ->
                                 new Attempt.RecordChanged(new RecordChangedException(key));

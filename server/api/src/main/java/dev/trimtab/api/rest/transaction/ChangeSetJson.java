@@ -96,7 +96,9 @@ public final class ChangeSetJson {
         objections.forEach(objection -> mistakes.addAll(mistakes(objection, review.set())));
         List<ApiViolationDto> violations = MistakeJson.violations(mistakes, number -> operation(review.set(), number));
         return new ReviewDto(edits, violations, conflicts(review.conflicts()), mistakes.isEmpty())
-                .withMigrations(nullIfEmpty(migrations));
+                .withMigrations(nullIfEmpty(migrations))
+                .withWarnings(nullIfEmpty(review.preview().notices().warnings()))
+                .withTransfers(TransactionJson.transfers(review.preview().notices()));
     }
 
     private static List<Mistake> mistakes(Objection objection, ChangeSet set) {

@@ -222,6 +222,7 @@ public final class Changes {
         ApiChangeDto body = new ApiChangeDto(!result.targets().isEmpty(), targets)
                 .withTransaction(nullIfZero(result.index()))
                 .withTime(result.time())
+                .withWarnings(nullIfEmpty(result.notices().warnings()))
                 .withEffects(TransactionJson.effects(result.effects()))
                 .withAllocated(nullIfEmpty(each(
                         result.allocated(),
@@ -230,6 +231,7 @@ public final class Changes {
         return options.dryRun()
                 ? body.withPreviews(previews(principal, result.targets(), result.isUndo()))
                         .withObjections(TransactionJson.objections(result.objections()))
+                        .withTransfers(TransactionJson.transfers(result.notices()))
                 : body.withPendingCommit(pendingCommit(principal, result, options.confirmation()));
     }
 
@@ -266,7 +268,8 @@ public final class Changes {
     }
 
     /** The destructive effects of a valid change set; null for none. */
-    @Nullable List<ApiEffectDto> effects(Principal principal, Preview preview) {
+    @Nullable
+    List<ApiEffectDto> effects(Principal principal, Preview preview) {
         return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 

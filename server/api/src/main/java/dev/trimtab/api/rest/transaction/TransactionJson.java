@@ -12,10 +12,12 @@ import dev.trimtab.contract.common.ApiMigratedDto;
 import dev.trimtab.contract.common.ApiMigrationNoteDto;
 import dev.trimtab.contract.common.ApiObjectionDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
+import dev.trimtab.contract.common.ApiTransferDto;
 import dev.trimtab.contract.transactions.TransactionDto;
 import dev.trimtab.contract.transactions.TransactionTargetDto;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Migrated;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
@@ -160,5 +162,16 @@ public record TransactionJson(Backends backends, PastService past) {
                         one.kind().toString(),
                         one.path().toString(),
                         one.text())));
+    }
+
+    /** Null if there are none. */
+    public static @Nullable List<ApiTransferDto> transfers(Notices notices) {
+        return nullIfEmpty(each(
+                notices.transfers(),
+                one -> new ApiTransferDto(
+                        one.isAdopted() ? "adopt" : "detach",
+                        one.target().value(),
+                        one.path().toString(),
+                        one.value())));
     }
 }

@@ -81,6 +81,7 @@ public final class ServicesFeature implements Feature {
     public void routes(RestApi api) {
         api.routes().answer(ServicesApi.LIST_SERVICES, resource::list);
         api.routes().answer(ServicesApi.LIST_SERVICE_INSTANCES, resource::instances);
+        api.routes().answer(ServicesApi.LIST_SERVICE_CHOICES, resource::choices);
     }
 
     @Override

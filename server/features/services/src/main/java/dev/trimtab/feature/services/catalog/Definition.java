@@ -15,6 +15,10 @@ public record Definition(
         String name, String template, String role, Set<String> sharedTargets, Set<String> sharedLabels) {
 
     public Path entry() {
+        return entry(name);
+    }
+
+    public static Path entry(String name) {
         return Path.parse("/system/services").child(new PathElement("service", Map.of("name", name)));
     }
 

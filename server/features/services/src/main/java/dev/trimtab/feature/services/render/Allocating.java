@@ -1,9 +1,12 @@
 package dev.trimtab.feature.services.render;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.type.IpPrefix;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.engine.xpath.EvaluationException;
 import dev.trimtab.engine.xpath.XNode;
@@ -24,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds the leaves of one offer's instances that need a value from a pool. */
-record Allocating(Offer offer, Template template, Inputs before, Inputs after, RoleCheck roles) {
+record Allocating(Offer offer, Template template, Inputs before, Inputs after, RoleCheck roles, Refusals refusals) {
 
     /**
      * An allocation for each leaf without a value. A new value gets one too, which checks that it is from the pool.
@@ -44,9 +47,11 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after, R
             }
             after.entries(home, pool.entry(), prefixes).stream()
                     .filter(entry -> value(pool, entry).isEmpty()
-                            || (checksNew && !value(pool, entry).equals(earlier.get(Inputs.path(entry)))))
+                            || (checksNew
+                                    && !value(pool, entry).equals(earlier.get(Inputs.path(entry)))
+                                    && !(adopts(entry) && refusals.isAdministrator())))
                     .filter(entry -> new InstanceScope(offer, template, after, entry).use(pool.variant(), ""))
-                    .map(entry -> allocation(pool, entry))
+                    .map(entry -> allocation(pool, entry, earlier.getOrDefault(Inputs.path(entry), Optional.empty())))
                     .sorted(Comparator.comparing(operation -> operation.path().toString()))
                     .forEach(allocations::add);
         }
@@ -59,6 +64,11 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after, R
                 .filter(node -> Schemas.isWithin(pool.leaf().node(), node.schema()))
                 .map(node -> Prefix.of(node, Schemas.lists(pool.entry())))
                 .collect(Collectors.toSet());
+    }
+
+    /** A network that is taken over has its own numbers. An administrator may give them, and they stay, also outside the pool. */
+    private boolean adopts(XNode entry) {
+        return template.controls().adopts(requireNonNull(entry.ancestor(template.instances())));
     }
 
     private static List<XSchema> wayToLeaf(Template.Pool pool) {
@@ -74,12 +84,24 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after, R
         return at.filter(leaf -> leaf.stored() != null).map(XNode::text);
     }
 
-    private Operation allocation(Template.Pool pool, XNode entry) {
+    /** Asks for the value that a leaf had. An address needs no pool for that: it is kept while it is inside its prefix. */
+    private static Allocation keeping(String value) {
+        IpPrefix prefix = IpPrefix.parse(value);
+        if (prefix == null) {
+            return new Allocation(value + ".." + value, 0);
+        }
+        return value.contains("/") ? new Allocation(value, prefix.length()) : Allocation.ANY;
+    }
+
+    private Operation allocation(Template.Pool pool, XNode entry, Optional<String> earlier) {
         var scope = new InstanceScope(offer, template, after, entry);
         scope.use(pool.variant(), "");
         Path path = Inputs.path(entry);
         for (XSchema step : wayToLeaf(pool)) {
             path = path.child(PathResolver.pathName(step.node()));
+        }
+        if (earlier.isPresent() && value(pool, entry).isEmpty() && adopts(entry)) {
+            return new Operation.Allocate(offer.home().id(), path, keeping(earlier.get()));
         }
         try {
             String range = pool.range() == null ? "" : pool.range().require(entry, scope);

@@ -2,7 +2,11 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Sets;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.services.catalog.Catalog;
 import dev.trimtab.feature.services.catalog.Definition;
@@ -16,6 +20,7 @@ import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,6 +77,36 @@ record CatalogChange(Catalog before, Templates templatesBefore, Catalog after, T
         if (!violations.isEmpty()) {
             throw new Failure.Invalid(TargetId.SYSTEM, violations).asException();
         }
+    }
+
+    /** Refuses an offer that begins to lack a label which its template reads. What brings an earlier state back is not checked. */
+    void requireLabels(Command command) {
+        if (command.is(Trait.UNDO) || command.is(Trait.AUTOMATIC) || command.is(Trait.RESTORES_SERVER)) {
+            return;
+        }
+        List<Violation> violations = new ArrayList<>();
+        for (Offer offer : fresh()) {
+            Offer earlier = before.offers().get(offer.id());
+            Set<String> known = earlier == null ? Set.of() : missingLabels(earlier, templatesBefore);
+            for (String label : Sets.difference(missingLabels(offer, templates), known)) {
+                violations.add(new Violation(
+                        TargetCatalog.entry(offer.home().id()),
+                        Refusals.RULE,
+                        null,
+                        "service " + offer.definition().name() + " needs the label '" + label + "' on target "
+                                + offer.home().id(),
+                        null));
+            }
+        }
+        if (!violations.isEmpty()) {
+            throw new Failure.Invalid(TargetId.SYSTEM, violations).asException();
+        }
+    }
+
+    private static Set<String> missingLabels(Offer offer, Templates compiled) {
+        return Sets.difference(
+                compiled.of(offer).map(Template::labels).orElse(Set.of()),
+                offer.home().labels().keySet());
     }
 
     private Violation ofTemplate(String service, String message) {

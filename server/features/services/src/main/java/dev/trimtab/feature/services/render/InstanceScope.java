@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
@@ -23,10 +24,12 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,6 +47,7 @@ final class InstanceScope implements Bindings {
     private final Map<String, XNode> nodes = new HashMap<>();
     private final Map<String, TargetId> selected = new HashMap<>();
     private final Map<TargetId, XNode> read = new HashMap<>();
+    private final Set<String> unmatched = new HashSet<>();
     private Variant variant = Variant.ONLY;
 
     private final Map<String, Supplier<Optional<String>>> texts = new HashMap<>();
@@ -102,6 +106,11 @@ final class InstanceScope implements Bindings {
         } catch (DocumentException | EvaluationException | RenderException _) {
             return selector.written().getFirst();
         }
+    }
+
+    /** The labels that were looked for, and that no target has; in words. */
+    Set<String> unmatched() {
+        return unmatched;
     }
 
     void bind(String variable, XNode node) {
@@ -224,7 +233,23 @@ final class InstanceScope implements Bindings {
                             + offer.home().enterprise()
                             + " may use " + (found.isEmpty() ? "none" : found.size()));
         }
+        if (found.isEmpty() && !matchesForOtherRules(selector, labels)) {
+            unmatched.add(
+                    labels.isEmpty()
+                            ? "the model " + selector.written().getFirst().name()
+                            : (labels.size() == 1 ? "the label " : "the labels ")
+                                    + Joiner.on(", ").withKeyValueSeparator('=').join(new TreeMap<>(labels)));
+        }
         return found;
+    }
+
+    /** A template may ask for the same labels once for each model, and a site need not have all of them. */
+    private boolean matchesForOtherRules(Template.Selector selector, Map<String, String> labels) {
+        return template.targets().values().stream()
+                .filter(selector::hasSameLabels)
+                .anyMatch(other -> offer.reachable().values().stream()
+                        .anyMatch(target -> other.accepts(target.model())
+                                && target.labels().entrySet().containsAll(labels.entrySet())));
     }
 
     private Collection<LabelledTarget> named(String target) {

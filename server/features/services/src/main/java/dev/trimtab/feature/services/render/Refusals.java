@@ -1,6 +1,7 @@
 package dev.trimtab.feature.services.render;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ListMultimap;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -13,20 +14,33 @@ import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.feature.services.catalog.Definition;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Words the refusals of one command, and leaves out what its principal may not read. */
 record Refusals(Command command, Authorizer authorizer) {
+    private static final int CONFLICTS_MAX = 1000;
+
     static final String RULE = "service";
     static final String KEPT_FOR_PEOPLE =
             "stays without its service, because it has values that a person or a loop has set;"
                     + " delete those first, set what they need in the same transaction, or detach the instance";
+
+    /** A rule and its line mean something only to those who may read the template. */
+    FailureException of(RenderException e) {
+        boolean readsTemplate = mayRead(
+                TargetId.SYSTEM, Definition.entry(e.instance().service()).child("template"));
+        return of(e.instance(), readsTemplate ? String.valueOf(e.getMessage()) : e.reason());
+    }
 
     FailureException of(RenderInput instance, String message) {
         return mayRead(instance)
@@ -41,7 +55,45 @@ record Refusals(Command command, Authorizer authorizer) {
                 .asException();
     }
 
-    FailureException of(TargetId target, Conflict conflict) {
+    /** Names all conflicts. A refusal has one target, so those of instances elsewhere stand at its root. */
+    FailureException of(ListMultimap<TargetId, Conflict> conflicts) {
+        List<Worded> all = conflicts.entries().stream()
+                .limit(CONFLICTS_MAX)
+                .map(one -> word(one.getKey(), one.getValue()))
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (conflicts.size() > CONFLICTS_MAX) {
+            all.add(new Worded(null, "there are more than these " + CONFLICTS_MAX + " conflicts"));
+        }
+        TargetId home = all.stream()
+                .flatMap(one -> Stream.ofNullable(one.instance()))
+                .distinct()
+                .max(Comparator.comparing(this::isWritten))
+                .map(RenderInput::target)
+                .orElse(null);
+        if (home == null) {
+            return new Failure.FailedPrecondition(
+                            all.stream().map(Worded::message).collect(Collectors.joining("; ")))
+                    .asException();
+        }
+        return new Failure.Invalid(
+                        home, all.stream().map(one -> one.violation(home)).toList())
+                .asException();
+    }
+
+    /** @param instance null if the principal may read none that has a part in the conflict */
+    private record Worded(@Nullable RenderInput instance, String message) {
+        Violation violation(TargetId home) {
+            return new Violation(
+                    instance != null && instance.target().equals(home) ? instance.path() : Path.ROOT,
+                    RULE,
+                    null,
+                    message,
+                    null);
+        }
+    }
+
+    private Worded word(TargetId target, Conflict conflict) {
         Claim own = conflict.claim();
         String place = place(target, own.node().path());
         String message = switch (conflict) {
@@ -81,8 +133,8 @@ record Refusals(Command command, Authorizer authorizer) {
         return both.map(claim -> claim.by().instance())
                 .filter(this::mayRead)
                 .max(Comparator.comparing(this::isWritten))
-                .map(instance -> at(instance, message))
-                .orElseGet(() -> new Failure.FailedPrecondition(message).asException());
+                .map(instance -> new Worded(instance, message))
+                .orElseGet(() -> new Worded(null, message));
     }
 
     private boolean isWritten(RenderInput instance) {
@@ -160,11 +212,17 @@ record Refusals(Command command, Authorizer authorizer) {
         return instance.describe(command.principal(), authorizer);
     }
 
-    private boolean mayRead(RenderInput instance) {
+    boolean isAdministrator() {
+        return authorizer
+                .decide(command.principal(), Action.ADMIN, TargetId.SYSTEM)
+                .isEverything();
+    }
+
+    boolean mayRead(RenderInput instance) {
         return instance.isVisibleTo(command.principal(), authorizer);
     }
 
-    private boolean mayRead(TargetId target, Path path) {
+    boolean mayRead(TargetId target, Path path) {
         return authorizer.decide(command.principal(), Action.READ, target).access(path) != PolicyDecision.Access.NONE;
     }
 }

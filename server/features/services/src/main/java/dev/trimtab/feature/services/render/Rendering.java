@@ -1,6 +1,8 @@
 package dev.trimtab.feature.services.render;
 
 import com.google.common.collect.Collections2;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -11,6 +13,7 @@ import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.engine.failure.Failure;
@@ -29,6 +32,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +47,7 @@ final class Rendering {
     static final int NEW_CLAIMS_MAX = 1_000_000;
 
     private static final int ROUNDS_MAX = 100;
+    private static final int WARNINGS_MAX = 100;
 
     /** What a new claim takes while its command is built, without its texts. */
     private static final int CLAIM_BYTES = 1000;
@@ -58,6 +63,7 @@ final class Rendering {
     private final Map<TargetId, List<Edit>> scheduled = new HashMap<>();
     private final Set<TargetId> referable = new HashSet<>();
     private Returns returns;
+    private final Set<String> warnings = new LinkedHashSet<>();
     private int newClaims;
     private long newBytes;
 
@@ -84,11 +90,13 @@ final class Rendering {
             renderOrNameCause();
             requireAllocated();
         } catch (RenderException e) {
-            throw refusals.of(e.instance(), String.valueOf(e.getMessage()));
+            throw refusals.of(e);
         }
+        requireNoConflicts();
         Map<TargetId, ClaimChanges> rendered = new HashMap<>();
         outputs.forEach((target, output) ->
                 output.finish(refusals, records, referable).ifPresent(result -> rendered.put(target, result)));
+        workspace.tell(notices());
         return rendered;
     }
 
@@ -109,6 +117,23 @@ final class Rendering {
                     .forEach(target -> pools.requireFree(
                             target, () -> nodes(target, workspace.draft(target).edits())));
         }
+    }
+
+    private void requireNoConflicts() {
+        ListMultimap<TargetId, Conflict> conflicts = LinkedListMultimap.create();
+        outputs.forEach((target, output) -> conflicts.putAll(target, output.conflicts()));
+        if (!conflicts.isEmpty()) {
+            throw refusals.of(conflicts);
+        }
+    }
+
+    private Notices notices() {
+        return new Notices(
+                List.copyOf(warnings),
+                outputs.values().stream()
+                        .flatMap(TargetOutput::transfers)
+                        .filter(one -> refusals.mayRead(one.target(), one.path()))
+                        .toList());
     }
 
     private void requireMayAllocate(List<Operation> allocations) {
@@ -138,7 +163,7 @@ final class Rendering {
                     .of(offer)
                     .ifPresent(template -> found.put(
                             offer.id(),
-                            new Allocating(offer, template, before, after, roles)
+                            new Allocating(offer, template, before, after, roles, refusals)
                                     .of(
                                             List.of(Instance.root(
                                                     template.models().getFirst().model())),
@@ -152,7 +177,7 @@ final class Rendering {
                                 && !template.pools().isEmpty())
                         .ifPresent(template -> found.computeIfAbsent(
                                 offer.id(),
-                                _ -> new Allocating(offer, template, before, after, roles)
+                                _ -> new Allocating(offer, template, before, after, roles, refusals)
                                         .of(
                                                 nodes(
                                                         target,
@@ -252,22 +277,21 @@ final class Rendering {
         Definition definition = job.offer.definition();
         boolean hasOtherRole = change.changesRole(definition);
         Set<Rule.Read> forbidden = change.templates().order().forbidden(definition.name(), job.rule);
-        job.runs(now)
-                .forEach(run -> run.claims().forEach((target, claim) -> {
-                    forbidden.forEach(read -> requireNoCircle(read, target, claim));
-                    boolean isNew = output(target).add(claim);
-                    if (isNew || hasOtherRole) {
-                        roles.requireMayRead(
-                                definition,
-                                Collections2.transform(job.rule.reads(), Rule.Read::node),
-                                run.scope(),
-                                now);
-                        roles.requireMayWrite(definition, target, claim);
-                    }
-                    if (isNew) {
-                        count(claim);
-                    }
-                }));
+        job.runs(now).forEach(run -> {
+            run.claims().forEach((target, claim) -> {
+                forbidden.forEach(read -> requireNoCircle(read, target, claim));
+                boolean isNew = output(target).add(claim);
+                if (isNew || hasOtherRole) {
+                    roles.requireMayRead(
+                            definition, Collections2.transform(job.rule.reads(), Rule.Read::node), run.scope(), now);
+                    roles.requireMayWrite(definition, target, claim);
+                }
+                if (isNew) {
+                    count(claim);
+                }
+            });
+            warn(run.scope());
+        });
         referable.addAll(job.offer.reachable().keySet());
         job.renderedFrom = now;
         job.outdated.clear();
@@ -285,6 +309,14 @@ final class Rendering {
                     claim.by().instance(),
                     "rule '" + claim.by().rule() + "' would write " + refusals.place(target, path)
                             + ", on which its own input depends; choose another name");
+        }
+    }
+
+    private void warn(InstanceScope scope) {
+        for (String labels : scope.unmatched()) {
+            if (warnings.size() < WARNINGS_MAX && refusals.mayRead(scope.name())) {
+                warnings.add(scope.name() + ": no target has " + labels + ", so nothing is configured for it");
+            }
         }
     }
 

@@ -88,7 +88,8 @@ final class RuleRun {
     private RenderException fault(int line, String reason) {
         return new RenderException(
                 scope.name(),
-                "rule '" + rule.name() + "' of service " + scope.name().service() + ", line " + line + ": " + reason);
+                "rule '" + rule.name() + "' of service " + scope.name().service() + ", line " + line + ": ",
+                reason);
     }
 
     private void run(List<Rule.Step> steps, XNode context, TargetId target) {

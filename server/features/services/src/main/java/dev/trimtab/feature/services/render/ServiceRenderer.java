@@ -104,6 +104,7 @@ public final class ServiceRenderer implements Renderer {
                 after,
                 catalogs.compile(after, workspace.models()::find));
         change.requireValid();
+        change.requireLabels(workspace.command());
         return new Rendering(workspace, change, authorizer, store).run(records, redeployed);
     }
 

@@ -17,6 +17,7 @@ import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
@@ -171,7 +172,7 @@ final class TargetOutput {
     /**
      * Ends the rendering; empty if services have nothing to do with what happens to the target.
      *
-     * @throws FailureException if a claim cannot be met
+     * @throws FailureException if the result is invalid, or needs more rights or memory
      */
     Optional<ClaimChanges> finish(Refusals refusals, MarkRecords records, Set<TargetId> referable) {
         if (workspace.isRemoved(target)) {
@@ -189,9 +190,7 @@ final class TargetOutput {
                             + " claims on one target; give the server a larger heap")
                     .asException();
         }
-        conflicts(applied).findFirst().ifPresent(conflict -> {
-            throw refusals.of(target, conflict);
-        });
+
         resolution.transferred.forEach(claim -> refusals.requireMayTransfer(target, claim));
         refusals.requireValid(target, workspace.draft(target).violations(), after, staying(applied));
         boolean isSame = added.isEmpty()
@@ -212,6 +211,24 @@ final class TargetOutput {
                 sharesBefore(applied),
                 referable,
                 records.changes(workspace.command(), target, applied.touched(), before, after)));
+    }
+
+    /** What instances adopt or detach here. */
+    Stream<Notices.Transfer> transfers() {
+        Applied last = applied;
+        return last == null
+                ? Stream.empty()
+                : last.resolution().transferred.stream()
+                        .flatMap(claim -> Slot.of(last.hand().model(), claim.node()).stream()
+                                .map(slot -> new Notices.Transfer(
+                                        last.resolution().claims().all().contains(claim),
+                                        target,
+                                        claim.node().path(),
+                                        slot.at().schema().isSecret()
+                                                ? null
+                                                : slot.isLeaf()
+                                                        ? claim.value()
+                                                        : claim.node().value().orElse(null))));
     }
 
     /** The entries that stay for people, and lose output. */
@@ -290,7 +307,11 @@ final class TargetOutput {
     }
 
     /** Validation deletes the nodes whose {@code when} is false, so the result is compared with the claims. */
-    private Stream<Conflict> conflicts(Applied last) {
+    List<Conflict> conflicts() {
+        Applied last = applied;
+        if (last == null || workspace.isRemoved(target)) {
+            return List.of();
+        }
         TargetDraft draft = workspace.draft(target);
         NormalizedNode root = draft.after().root();
         Claims after = last.resolution().claims();
@@ -302,10 +323,12 @@ final class TargetOutput {
                         .filter(Edit.Delete.class::isInstance)
                         .flatMap(edit -> after.within(edit.path()))
                         .filter(claim -> after.isMet(claim.node())));
-        return Streams.concat(
-                last.resolution().conflicts.stream(),
-                last.writer().conflicts.stream(),
-                missing.map(Conflict.NotApplicable::new));
+        List<Conflict> found = Stream.concat(last.resolution().conflicts.stream(), last.writer().conflicts.stream())
+                .toList();
+        // Any other conflict may be why a node is missing.
+        return found.isEmpty()
+                ? missing.<Conflict>map(Conflict.NotApplicable::new).toList()
+                : found;
     }
 
     private ClaimChanges ofRemoval(MarkRecords records) {

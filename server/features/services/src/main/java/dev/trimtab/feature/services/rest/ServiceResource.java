@@ -6,7 +6,10 @@ import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.claims.RenderInput;
+import dev.trimtab.contract.services.ServiceChoicesDto;
+import dev.trimtab.contract.services.ServiceChoicesRequestDto;
 import dev.trimtab.contract.services.ServiceDto;
+import dev.trimtab.contract.services.ServiceGivenValueDto;
 import dev.trimtab.contract.services.ServiceInstanceDto;
 import dev.trimtab.contract.services.ServiceInstanceTargetDto;
 import dev.trimtab.contract.services.ServiceInstancesDto;
@@ -18,6 +21,8 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.feature.services.catalog.Catalog;
 import dev.trimtab.feature.services.catalog.CatalogReader;
 import dev.trimtab.feature.services.catalog.Definition;
@@ -26,12 +31,15 @@ import dev.trimtab.feature.services.status.InstanceStatus;
 import dev.trimtab.feature.services.status.StatusTable;
 import dev.trimtab.feature.services.status.StatusTracker;
 import dev.trimtab.feature.services.template.Header;
+import dev.trimtab.feature.services.template.Schemas;
+import dev.trimtab.feature.services.template.Source;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +64,13 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
     private static ServiceDto service(Definition definition, VisibleServices visible, StatusTable table) {
         Optional<Template> template = visible.template(definition);
         Optional<Header> header = template.map(Template::header).or(() -> header(definition));
-        String list =
-                template.map(one -> one.instances().node().path().toString()).orElse("");
         List<String> allocated = template.stream()
-                .flatMap(one -> one.pools().stream())
-                .map(pool -> pool.leaf().node().path().toString().substring(list.length() + 1))
+                .flatMap(one ->
+                        one.pools().stream().map(pool -> below(one, pool.leaf().node())))
                 .distinct()
+                .toList();
+        List<String> picked = template.stream()
+                .flatMap(one -> Source.of(one).keySet().stream().map(leaf -> below(one, leaf)))
                 .toList();
         List<ServiceOfferDto> offers = new ArrayList<>();
         visible.offers(definition).forEach(offer -> {
@@ -79,10 +88,41 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                 header.map(Header::description).orElse(""),
                 header.map(one -> one.model().name()).orElse(""),
                 header.map(one -> one.model().version()).orElse(""),
-                list,
+                template.map(one -> one.instances().node().path().toString()).orElse(""),
                 allocated,
                 visible.problem(definition).orElse(null),
-                offers);
+                offers,
+                picked,
+                List.copyOf(template.map(Template::labels).orElse(Set.of())));
+    }
+
+    /** The names from an instance to a node in it. */
+    private static String below(Template template, SchemaNode node) {
+        return node.path()
+                .toString()
+                .substring(template.instances().node().path().toString().length() + 1);
+    }
+
+    public ServiceChoicesDto choices(Call<ServiceChoicesRequestDto> call) {
+        VisibleServices visible = visibleTo(call.principal());
+        visible.require(call.param("name"), null);
+        ServiceChoicesRequestDto request = call.body();
+        Offer offer = visible.require(call.param("name"), request.target()).getFirst();
+        Template template = visible.template(offer.definition()).orElseThrow();
+        SchemaNode leaf = Schemas.below(template.instances(), request.leaf())
+                .map(XSchema::node)
+                .orElseThrow(() -> Json.malformed("an instance has no node '" + request.leaf() + "'"));
+        var choices = new Choices(
+                offer,
+                kernel.targets(),
+                visible,
+                other -> request.givenOrEmpty().stream()
+                        .filter(one -> !other.equals(leaf)
+                                && Schemas.isWithin(other, template.instances().node())
+                                && one.leaf().equals(below(template, other)))
+                        .map(ServiceGivenValueDto::value)
+                        .findFirst());
+        return new ServiceChoicesDto(choices.of(Source.of(template).get(leaf), request.textOr("")));
     }
 
     private static Optional<Header> header(Definition definition) {

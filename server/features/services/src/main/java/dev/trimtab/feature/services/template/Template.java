@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.template;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.xpath.XSchema;
@@ -47,6 +48,13 @@ public record Template(
         /** Whether it stands for targets of this model, in any version. */
         public boolean accepts(ModelId other) {
             return written.stream().anyMatch(own -> own.name().equals(other.name()));
+        }
+
+        public boolean hasSameLabels(Selector other) {
+            return labels != null
+                    && other.labels != null
+                    && Maps.transformValues(labels, Text::source)
+                            .equals(Maps.transformValues(other.labels, Text::source));
         }
 
         Selector with(ServedModel other) {
