@@ -53,6 +53,28 @@ templates:
     rules:
       - {name: port, target: d, path: "/port[name={name}]", value: {mtu: "{mtu}", legacy: "{fixed}"}}
       - {name: dhcp, when: "filtered = 'true'", target: d, path: "/port[name={name}]", value: {dhcp: true}}
+  ordered: |
+    model: item
+    version: 1.0.0
+    instances: /item
+    targets:
+      d: {model: dev, version: 1.0.0, name: router}
+    rules:
+      - {name: port, target: d, path: "/port[name={name}]", priority: "{priority}", value: {mtu: "{mtu}"}}
+      - {name: rule, when: "filtered = 'true'", target: d, path: "/rule[name={name}]", value: {action: permit}}
+      - {name: steps, for-each: search, target: d, path: "/rule[name={../name}-{.}]", value: {action: deny, note: "{position()}"}}
+      - {name: before, when: "filtered = 'true'", target: d, path: "/rule[name={name}-first]", before: "{name}", value: {action: deny}}
+      - {name: after, for-each: search, when: "../filtered = 'true'", target: d, path: "/rule[name={../name}-after-{.}]", after: "{../name}", value: {action: deny}}
+  owning: |
+    model: item
+    version: 1.0.0
+    instances: /item
+    targets:
+      d: {model: dev, version: 1.0.0, name: router}
+    rules:
+      - {name: port, target: d, path: "/port[name={name}]", priority: "{priority}", value: {mtu: "{mtu}"}}
+      - {name: rules, when: "filtered = 'true'", target: d, path: /rule, value: [{name: "{name}", action: permit}], owns-list: true}
+      - {name: search, when: search, target: d, path: /dns/search, value: ["{search}"], owns-list: true}
   strict: |
     model: item
     version: 1.0.0
@@ -73,7 +95,7 @@ variables:
   mtu: [1500, 9000, 2000]
   device: [router]
   service: [item]
-  definition: [item full, item plain, item strict]
+  definition: [item full, item plain, item strict, item ordered, item owning]
   migration: [router 1.0.0, router 2.0.0]
   instance: ["$home /item[name=$name]"]
   probe: ["acme /item[name=probe]"]

@@ -7,7 +7,7 @@ import java.util.Comparator;
  *
  * @param value of a leaf, in canonical text, and perhaps secret; the sort key of a member of an ordered list; otherwise empty
  * @param rank of a member of an ordered list that a loop over an ordered list makes: it sorts the members of one claimant. Claims with other
- *     ranks still agree. Otherwise empty
+ *     ranks still agree. Otherwise empty, or see {@link #ofList}
  */
 public record Claim(NodeKey node, String value, String rank, Claimant by) implements Comparable<Claim> {
     private static final Comparator<Claim> ON_ONE_NODE = Comparator.comparingLong(
@@ -18,6 +18,17 @@ public record Claim(NodeKey node, String value, String rank, Claimant by) implem
             .thenComparing(claim -> claim.by.rule)
             .thenComparing(claim -> claim.by.item)
             .thenComparing(Claim::rank);
+
+    private static final String WHOLE_LIST = "*";
+
+    /** Wants a list or leaf-list to have no members but those that the same instance claims. */
+    public static Claim ofList(NodeKey list, Claimant by) {
+        return new Claim(list, "", WHOLE_LIST, by);
+    }
+
+    public boolean ownsList() {
+        return rank.equals(WHOLE_LIST);
+    }
 
     public Claim(NodeKey node, String value, Claimant by) {
         this(node, value, "", by);

@@ -5,6 +5,7 @@ import dev.trimtab.core.candidate.Rendered;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.port.render.RenderState;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.Set;
  * @param claims after the command
  * @param changed the claims that come, go or get other marks
  * @param overwritten the claims whose values the command changes or deletes by hand; it needs an override for each
- * @param transferred the nodes that go from people to services or back, by adopting and detaching
+ * @param transferred the nodes that go from people to services or back, by adopting and detaching, and those of people that an owned list loses
  */
 public record ClaimChanges(
         Claims claims,
@@ -27,6 +28,7 @@ public record ClaimChanges(
         List<Claim> overwritten,
         List<NodeKey> transferred,
         Map<String, Boolean> sharesBefore,
+        Map<Path, Set<String>> ownedLists,
         Set<TargetId> referable,
         List<RecordChange> records)
         implements Rendered {

@@ -3,10 +3,12 @@ package dev.trimtab.claims;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -16,6 +18,7 @@ import org.pcollections.TreePSet;
 public final class Claims {
     public static final Claims NONE = new Claims(
             TreePSet.<Claim>empty(),
+            TreePSet.<Claim>empty(),
             TreePMap.<RenderInput, Integer>empty(),
             TreePSet.<NodeKey>empty(),
             TreePSet.<NodeKey>empty(),
@@ -24,6 +27,10 @@ public final class Claims {
     private static final RenderInput FIRST = new RenderInput("", TargetId.SYSTEM, "");
 
     private final TreePSet<Claim> claims;
+
+    /** The claims that own lists. They want no node to exist, so only the methods on lists give them. */
+    private final TreePSet<Claim> lists;
+
     private final TreePMap<RenderInput, Integer> counts;
     private final TreePSet<NodeKey> userOwned;
     private final TreePSet<NodeKey> overridden;
@@ -31,11 +38,13 @@ public final class Claims {
 
     private Claims(
             TreePSet<Claim> claims,
+            TreePSet<Claim> lists,
             TreePMap<RenderInput, Integer> counts,
             TreePSet<NodeKey> userOwned,
             TreePSet<NodeKey> overridden,
             TreePSet<NodeKey> outdated) {
         this.claims = claims;
+        this.lists = lists;
         this.counts = counts;
         this.userOwned = userOwned;
         this.overridden = overridden;
@@ -43,11 +52,50 @@ public final class Claims {
     }
 
     public boolean isEmpty() {
-        return claims.isEmpty();
+        return counts.isEmpty();
     }
 
     public Set<Claim> all() {
         return claims;
+    }
+
+    public boolean has(Claim claim) {
+        return (claim.ownsList() ? lists : claims).contains(claim);
+    }
+
+    /** The claims that own lists and leaf-lists. */
+    public Set<Claim> lists() {
+        return lists;
+    }
+
+    /** The claims that own one list or leaf-list. */
+    public Stream<Claim> owners(NodeKey list) {
+        return listsFrom(list).takeWhile(claim -> claim.node().equals(list));
+    }
+
+    public boolean ownsList(NodeKey list) {
+        return owners(list).findAny().isPresent();
+    }
+
+    /** The owned lists at, above and below a canonical path. */
+    public Stream<NodeKey> listsAround(Path path) {
+        if (lists.isEmpty()) {
+            return Stream.empty();
+        }
+        String text = NodeKey.of(path).toString();
+        Stream<NodeKey> above = Stream.iterate(path, at -> !at.isRoot(), Path::parent)
+                .map(at -> NodeKey.of(at).list())
+                .filter(this::ownsList);
+        Stream<NodeKey> below = listsFrom(new NodeKey(text, ""))
+                .map(Claim::node)
+                .takeWhile(list -> list.parent().startsWith(text))
+                .filter(list -> list.parent().length() == text.length()
+                        || "/[".indexOf(list.parent().charAt(text.length())) >= 0);
+        return Stream.concat(above, below).distinct();
+    }
+
+    private Stream<Claim> listsFrom(NodeKey first) {
+        return Stream.iterate(lists.ceiling(probe(first, Integer.MAX_VALUE, "")), Objects::nonNull, lists::higher);
     }
 
     /** How many claims each instance has. */
@@ -153,15 +201,21 @@ public final class Claims {
     }
 
     public Claims with(Claim claim) {
-        return claims.contains(claim)
-                ? this
-                : new Claims(claims.plus(claim), counted(claim, 1), userOwned, overridden, outdated);
+        return has(claim) ? this : changed(claim, set -> set.plus(claim), 1);
     }
 
     public Claims without(Claim claim) {
-        return claims.contains(claim)
-                ? new Claims(claims.minus(claim), counted(claim, -1), userOwned, overridden, outdated)
-                : this;
+        return has(claim) ? changed(claim, set -> set.minus(claim), -1) : this;
+    }
+
+    private Claims changed(Claim claim, UnaryOperator<TreePSet<Claim>> change, int more) {
+        return new Claims(
+                claim.ownsList() ? claims : change.apply(claims),
+                claim.ownsList() ? change.apply(lists) : lists,
+                counted(claim, more),
+                userOwned,
+                overridden,
+                outdated);
     }
 
     private TreePMap<RenderInput, Integer> counted(Claim claim, int more) {
@@ -175,6 +229,7 @@ public final class Claims {
                 ? this
                 : new Claims(
                         claims,
+                        lists,
                         counts,
                         isUserOwned ? userOwned.plus(node) : userOwned.minus(node),
                         overridden,
@@ -186,6 +241,7 @@ public final class Claims {
                 ? this
                 : new Claims(
                         claims,
+                        lists,
                         counts,
                         userOwned,
                         isOverridden ? overridden.plus(node) : overridden.minus(node),
@@ -196,6 +252,11 @@ public final class Claims {
         return outdated.contains(node) == isOutdated
                 ? this
                 : new Claims(
-                        claims, counts, userOwned, overridden, isOutdated ? outdated.plus(node) : outdated.minus(node));
+                        claims,
+                        lists,
+                        counts,
+                        userOwned,
+                        overridden,
+                        isOutdated ? outdated.plus(node) : outdated.minus(node));
     }
 }

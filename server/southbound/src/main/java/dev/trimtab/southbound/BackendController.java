@@ -3,6 +3,7 @@ package dev.trimtab.southbound;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
@@ -126,9 +127,17 @@ final class BackendController implements Controller {
         return accounting.all();
     }
 
-    /** Empty unless it runs an adapter that gives previews. */
-    Optional<Previewer> previewer() {
-        return Optional.ofNullable(previewer).filter(Previewer::isOffered);
+    /** Blocks. An exclusive device has nothing of others. */
+    List<BackendPreview> previews(TargetChange change, TargetSnapshot present, boolean isUndo) {
+        Previewer running = previewer;
+        if (running != null && running.isOffered()) {
+            return change.edits().isEmpty()
+                    ? List.of()
+                    : running.of(change, present.model().root(), isUndo);
+        }
+        return running == null || connection.exclusive() || connection.adapter() != null
+                ? List.of()
+                : running.ofOwnedLists(change, present);
     }
 
     /** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */

@@ -109,7 +109,9 @@ public final class BackendService {
                 && reads.find(principal, Action.READ, target)
                         .filter(visible -> visible.visibility().isUniform())
                         .isPresent();
-        return seesAll && !change.edits().isEmpty() ? backends.previews(target, change, isUndo) : List.of();
+        return seesAll && !(change.edits().isEmpty() && change.ownedLists().isEmpty())
+                ? backends.previews(target, change, isUndo)
+                : List.of();
     }
 
     /** Compares now; empty where that is not possible. */

@@ -2,6 +2,7 @@ package dev.trimtab.southbound;
 
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Numbering;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -11,15 +12,39 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.DeviceReads;
+import dev.trimtab.southbound.diff.OwnedList;
+import dev.trimtab.southbound.diff.PresentTree;
 import dev.trimtab.southbound.reconcile.SentRevisions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
-/** Asks one adapter what a change would do. Thread-safe. */
+/** Asks an adapter what a change would do, and a shared device what it would lose from the lists that services own. Thread-safe. */
 record Previewer(String name, Backend backend, SentRevisions held, Numbering revisions) {
     boolean isOffered() {
         return backend.features().hasPreview();
+    }
+
+    /** One line for each entry or leaf-list, with what the device has now. */
+    List<BackendPreview> ofOwnedLists(TargetChange change, TargetSnapshot present) {
+        if (change.ownedLists().isEmpty()) {
+            return List.of();
+        }
+        try {
+            PresentTree device =
+                    new DeviceReads(backend).at(List.copyOf(change.ownedLists().keySet()), present);
+            String text = change.ownedLists().entrySet().stream()
+                    .flatMap(list -> new OwnedList(present.model(), list.getKey(), device, backend.readsExactly())
+                            .deletes(member -> list.getValue().contains(member.name())).stream())
+                    .map(edit -> "- " + edit.path() + " " + edit.before() + "\n")
+                    .sorted()
+                    .collect(Collectors.joining());
+            return text.isEmpty() ? List.of() : List.of(new BackendPreview(name, "", Outcome.CHANGE, text));
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return unknown("the device does not tell what it has in the lists that a service owns: " + e.getMessage());
+        }
     }
 
     /** @param change of a dry run; its edits build on the revision before its own */

@@ -260,8 +260,7 @@ public final class Southbound implements Backends, AutoCloseable {
     public List<BackendPreview> previews(TargetId target, TargetChange change, boolean isUndo) {
         return targets.find(target).filter(view -> view.model().id().equals(change.model())).stream()
                 .flatMap(view -> controllers.of(target).stream()
-                        .flatMap(backend -> backend.previewer().stream())
-                        .flatMap(previewer -> previewer.of(change, view.model().root(), isUndo).stream()))
+                        .flatMap(backend -> backend.previews(change, view.snapshot(), isUndo).stream()))
                 .toList();
     }
 

@@ -94,8 +94,7 @@ final class DeviceSteps implements Steps {
     private void expect(Step step) {
         Device device = world.device(step.target());
         Instance at = PathResolver.resolve(device.model(), step.path());
-        Map<NodeKey, String> found =
-                Maps.filterKeys(device.values(), node -> at.path().contains(node.path()));
+        Map<NodeKey, String> found = Maps.filterKeys(device.values(), node -> Nodes.isWithin(node.path(), at.path()));
         Map<NodeKey, String> wanted = Values.of(
                 at, ValueReader.readAnnotated(device.model(), at, step.value()).node());
         BrokenInvariant.unless(
@@ -166,6 +165,8 @@ final class DeviceSteps implements Steps {
                     Objects.equals(theirs.get(node), actual.get(node))
                             || hasOtherCase(model, node, intended.keySet())
                             || sharesItsCase(model, node, intended.keySet())
+                            || claims.listsAround(node.path())
+                                    .anyMatch(list -> Nodes.isWithin(node.path(), list.path()))
                             || !world.device(target).mayHave(node),
                     "a device keeps what others put there",
                     node);

@@ -101,7 +101,8 @@ public record Candidate(
                     edits,
                     migrated,
                     rendered.map(Rendered::requested),
-                    rendered.map(Rendered::sharesBefore).orElse(Map.of()));
+                    rendered.map(Rendered::sharesBefore).orElse(Map.of()),
+                    rendered.map(Rendered::ownedLists).orElse(Map.of()));
         }
 
         /** The configuration that it builds on, without the transaction and time of that. */

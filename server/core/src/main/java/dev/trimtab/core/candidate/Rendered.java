@@ -3,6 +3,7 @@ package dev.trimtab.core.candidate;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.port.render.RenderState;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ public interface Rendered {
 
     /** As a {@code TargetChange} has them. */
     Map<String, Boolean> sharesBefore();
+
+    /** As a {@code TargetChange} has them. */
+    Map<Path, Set<String>> ownedLists();
 
     /** The targets to which rendered values may refer, whatever the principal may read. */
     Set<TargetId> referable();

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
  * @param migrated empty where the target kept its model
  * @param requested what the command itself asked for, if it changed the renderer's state here; there may then be no edits at all
  * @param sharesBefore the rendered nodes in which people gained or lost a share, each with whether they had one; for an undo alone
+ * @param ownedLists the changed lists that the renderer owns as a whole, each with the last path elements of the members that stay; for a
+ *     preview alone, and not stored
  */
 public record TargetChange(
         ModelId model,
@@ -29,9 +31,21 @@ public record TargetChange(
         List<Edit> edits,
         Optional<Migrated> migrated,
         Optional<List<Edit>> requested,
-        Map<String, Boolean> sharesBefore) {
+        Map<String, Boolean> sharesBefore,
+        Map<Path, Set<String>> ownedLists) {
     public TargetChange {
         edits = List.copyOf(edits);
+    }
+
+    /** A change as it is stored. */
+    public TargetChange(
+            ModelId model,
+            Revision revision,
+            List<Edit> edits,
+            Optional<Migrated> migrated,
+            Optional<List<Edit>> requested,
+            Map<String, Boolean> sharesBefore) {
+        this(model, revision, edits, migrated, requested, sharesBefore, Map.of());
     }
 
     /** A change that is only shown. */

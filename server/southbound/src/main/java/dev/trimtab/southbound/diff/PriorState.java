@@ -19,6 +19,7 @@ import dev.trimtab.southbound.diff.PriorValues.Cover;
 import dev.trimtab.southbound.diff.PriorValues.Saved;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,13 +28,14 @@ import java.util.stream.Stream;
 
 /**
  * Updates the {@link PriorValues} of a shared device at one change. A saved node is covered by itself, by the other cases of its choices,
- * and by the nodes that make its {@code when} false. It is restored when the last claim on these goes. Source: ADR 112.
+ * by the nodes that make its {@code when} false, and by the owner of its list. It is restored when the last claim on these goes. Source: ADR 112.
  */
 final class PriorState {
     private final List<TargetSnapshot> sent;
     private final Claims claims;
     private final TargetSnapshot intended;
     private final Map<NodeKey, Saved> values;
+    private final OwnedListChanges owned;
 
     /** Brings the stored values up to the change at some places. It blocks. */
     PriorState(Basis basis, TargetSnapshot intended, List<Path> places, DeviceReads device)
@@ -45,6 +47,8 @@ final class PriorState {
         this.values = new LinkedHashMap<>(basis.isFirst() ? Map.of() : stored);
         forget(Maps.filterEntries(
                 values, one -> one.getValue().cover() == Cover.NOTHING && !wasSentOver(one.getKey(), one.getValue())));
+        this.owned = new OwnedListChanges(basis, intended, values);
+        owned.find(places, device);
         if (!basis.isFirst()) {
             new PriorReader(basis, intended, device, values).save(places);
         }
@@ -53,6 +57,23 @@ final class PriorState {
         if (!values.equals(stored)) {
             basis.prior().write(values);
         }
+    }
+
+    /** What others have in owned lists. Also our entries of an ordered one that is restored, so that all come back in their order. */
+    Set<Path> unwanted() {
+        Set<Path> paths = new LinkedHashSet<>(owned.unwanted);
+        values.forEach((node, saved) -> {
+            if (saved.cover() == Cover.NOTHING
+                    && OwnedListChanges.isOfOwnedList(node, saved)
+                    && decode(intended.model(), node, saved)
+                            .filter(one -> one.instance().isEntry()
+                                    && one.instance().schema().orderedByUser())
+                            .isPresent()
+                    && sent.stream().anyMatch(one -> Nodes.has(one, node))) {
+                paths.add(node.path());
+            }
+        });
+        return paths;
     }
 
     /** The saved nodes that nothing covers any more. They must not be deleted. */
@@ -96,15 +117,22 @@ final class PriorState {
     }
 
     private Cover cover(NodeKey node, Saved saved) {
-        if (covering(intended, node, saved)
-                .anyMatch(one -> claims.within(one).findAny().isPresent())) {
+        if ((OwnedListChanges.isOfOwnedList(node, saved) && claims.ownsList(node.list()))
+                || covering(intended, node, saved)
+                        .anyMatch(one -> claims.within(one).findAny().isPresent())) {
             return Cover.SERVICE;
         }
         return covers(intended, node, saved) ? Cover.PERSON : Cover.NOTHING;
     }
 
     private boolean wasSentOver(NodeKey node, Saved saved) {
-        return sent.stream().anyMatch(one -> covers(one, node, saved));
+        boolean wasOwned = OwnedListChanges.isOfOwnedList(node, saved)
+                && (saved.cover() == Cover.SERVICE
+                        || sent.stream()
+                                .anyMatch(one -> OwnedListChanges.claims(one)
+                                        .map(then -> then.ownsList(node.list()))
+                                        .orElse(true)));
+        return wasOwned || sent.stream().anyMatch(one -> covers(one, node, saved));
     }
 
     private boolean covers(TargetSnapshot configuration, NodeKey node, Saved saved) {
@@ -115,7 +143,7 @@ final class PriorState {
     private Stream<NodeKey> covering(TargetSnapshot configuration, NodeKey node, Saved saved) {
         return Streams.concat(
                 Stream.of(node),
-                saved.causes().stream().filter(cause -> !isAsSaved(configuration, cause)),
+                saved.causes().stream().filter(cause -> !cause.equals(node.list()) && !isAsSaved(configuration, cause)),
                 Stream.of(node)
                         .flatMap(one -> PriorReader.otherCases(intended.model(), one))
                         .map(NodeKey::of));

@@ -38,7 +38,7 @@ public final class PriorValues {
      * One node of the device.
      *
      * @param json empty for what a service only shares: an entry, a container with presence, or a value of a leaf-list
-     * @param causes the claimed nodes that make its {@code when} false
+     * @param causes the claimed nodes that make its {@code when} false, and its list if a service owns that
      */
     public record Saved(String json, List<NodeKey> causes, Cover cover) {
         Saved with(Cover next) {

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.diff;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -46,7 +47,11 @@ public final class SharedDeviceDiff {
 
     private final OwnDeletes deletes;
     private final List<Match> restored;
-    private final Set<Path> unwanted;
+    private final Set<Path> unwanted = new LinkedHashSet<>();
+
+    /** Where owned lists lose what others have in them. */
+    private final Set<Path> cleared;
+
     private final List<Path> moved = new ArrayList<>();
     private final List<Update> updates = new ArrayList<>();
 
@@ -66,12 +71,21 @@ public final class SharedDeviceDiff {
         this.held = held;
         this.intended = leafLists.addTo(intended, basis, places);
         this.unwritten = hasHeld ? this.intended : Nodes.edited(this.intended, hashed(basis.memory()));
-        this.unwanted = hasHeld ? Set.of() : unwanted(basis);
+        this.cleared = prior.unwanted();
+        unwanted.addAll(hasHeld ? Set.of() : unwanted(basis));
+        cleared.stream().filter(path -> Nodes.at(intended, path).isEmpty()).forEach(unwanted::add);
         this.hasHeld = hasHeld;
         this.deletes = new OwnDeletes(device, basis, held, this.intended, leafLists, prior.released());
         for (Path place : places) {
             add(place);
         }
+        cleared.stream()
+                .flatMap(path -> Nodes.at(intended, path).stream())
+                .map(leafList -> Updates.of(leafList.instance(), leafList.node()))
+                .filter(update ->
+                        updates.stream().noneMatch(other -> other.path().equals(update.path())))
+                .toList()
+                .forEach(updates::add);
     }
 
     /**
@@ -167,21 +181,28 @@ public final class SharedDeviceDiff {
     public BackendChange change(long term) {
         List<Update> first = new ArrayList<>();
         List<Update> last = new ArrayList<>();
-        for (Match theirs : Iterables.concat(deletes.rests(), restored)) {
+        for (Match theirs : Iterables.concat(
+                Iterables.filter(
+                        deletes.rests(),
+                        rest -> !cleared.contains(rest.instance().path())),
+                restored)) {
             boolean isMoved = moved.stream()
                     .anyMatch(entry -> entry.contains(theirs.instance().path()));
             (isMoved ? last : first).add(Updates.of(theirs.instance(), theirs.node()));
         }
         return new BackendChange(
                 term,
-                ImmutableList.copyOf(Iterables.concat(deletes.paths(), unwanted, moved)),
+                ImmutableList.copyOf(Iterables.concat(
+                        Iterables.filter(deletes.paths(), path -> !ChangedPaths.isWithin(path, unwanted)),
+                        unwanted,
+                        moved)),
                 List.of(),
                 ImmutableList.copyOf(Iterables.concat(first, updates, last)));
     }
 
     /** The entries that are deleted here and stay on the device. */
     public Map<Path, LeftBehind> leftBehind() {
-        return deletes.leftBehind();
+        return Maps.filterKeys(deletes.leftBehind(), path -> !ChangedPaths.isWithin(path, unwanted));
     }
 
     private void add(Path place) throws BackendRefusedException, BackendUnavailableException {

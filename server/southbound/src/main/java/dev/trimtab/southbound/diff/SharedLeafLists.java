@@ -48,9 +48,10 @@ public final class SharedLeafLists {
         this.held = held;
     }
 
-    /** Whether a node is a leaf-list in which only services have values. */
+    /** Whether a node is a leaf-list in which only services have values, and that none of them owns. */
     public static boolean isShared(Match node, Claims claims) {
         return node.node() instanceof LeafSetNode<?>
+                && !claims.ownsList(NodeKey.of(node.instance().path()))
                 && new WithoutRendered(claims).of(node.instance(), node.node()).isEmpty();
     }
 

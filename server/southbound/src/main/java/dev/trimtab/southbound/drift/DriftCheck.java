@@ -16,6 +16,7 @@ import dev.trimtab.southbound.diff.Comparison;
 import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.DeviceReads;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.OwnedList;
 import dev.trimtab.southbound.diff.PresentTree;
 import dev.trimtab.southbound.diff.SharedLeafLists;
 import dev.trimtab.southbound.diff.StaleNodes;
@@ -93,6 +94,13 @@ final class DriftCheck {
                         && !check.settings.isStrict(list.instance().path()));
         comparison.add(Path.ROOT);
         comparison.differences().forEach(check::addDifference);
+        claims.lists().stream()
+                .map(claim -> claim.node().path())
+                .distinct()
+                .flatMap(list -> new OwnedList(given.model(), list, present, backend.readsExactly())
+                        .deletes(member -> claims.winner(member) != null).stream())
+                .filter(other -> Nodes.at(given, other.path()).isEmpty())
+                .forEach(check.edits::add);
         check.addAdditions(new Additions(given.model(), ours, present, backend.readsExactly()).at(Path.ROOT));
         Set<Path> leftovers = check.addLeftovers(comparison, late);
         check.forgetShown();

@@ -67,7 +67,9 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
                 change.revision(),
                 shown,
                 change.migrated().map(one -> one.seenBy(decision).with(seen.apply(one.edits()), one.isWhole())),
-                change.requested().filter(_ -> showsRendered).map(seen));
+                change.requested().filter(_ -> showsRendered).map(seen),
+                Map.of(),
+                Map.copyOf(Maps.filterKeys(change.ownedLists(), decision::allows)));
     }
 
     /** Nobody can say any more what was secret in it. */

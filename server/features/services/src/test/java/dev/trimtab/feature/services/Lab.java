@@ -314,6 +314,7 @@ final class Lab implements AutoCloseable {
             Claims actual = new ClaimIndex(transactions).of(view.snapshot());
             assertThat(List.copyOf(actual.all())).isEqualTo(List.copyOf(expected.all()));
             assertThat(List.copyOf(actual.userOwned())).isEqualTo(List.copyOf(expected.userOwned()));
+            assertThat(List.copyOf(actual.lists())).isEqualTo(List.copyOf(expected.lists()));
             assertThat(expected.overridden()).isEmpty();
         }
     }

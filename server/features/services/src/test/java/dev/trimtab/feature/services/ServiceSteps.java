@@ -160,10 +160,25 @@ public final class ServiceSteps implements Steps {
             Set<RenderInput> instances = new TreeSet<>();
             for (TargetId target : world.targets()) {
                 noteReportedDefaults(world.snapshot(target));
+                checkOwnedLists(world.snapshot(target));
                 instances.addAll(
                         world.claims(world.snapshot(target)).instances().keySet());
             }
             instances.forEach(this::checkDeletion);
+        }
+    }
+
+    private void checkOwnedLists(TargetSnapshot snapshot) {
+        Claims claims = world.claims(snapshot);
+        for (NodeKey node : Values.of(snapshot).keySet()) {
+            BrokenInvariant.unless(
+                    claims.owners(node.list())
+                            .allMatch(owner -> claims.on(node)
+                                    .anyMatch(claim -> claim.by()
+                                            .instance()
+                                            .equals(owner.by().instance()))),
+                    "an owned list has only what its owner wants",
+                    node);
         }
     }
 

@@ -37,6 +37,8 @@ class TemplateFaultsTest {
             path: '/acl[name=a]', before: b, after: c                 | not both
             path: '/acl[name=a]', before: {id: b}                     | no member 'id'
             path: '/port[name=a]', let: {core: x}                     | is taken
+            path: /uplink/fixed, value: x, owns-list: true            | needs a path to a list
+            path: /port, owns-list: all                               | true or false
             path: '/port[name=a]', priority: high                     | is no integer
             path: '/port[name={name}x]', for-each: $core/port         | in a circle
             """)

@@ -38,4 +38,7 @@ sealed interface Conflict {
 
     /** A member returns after a suspension, and may not stand as it did towards {@code other}, which is a person's. */
     record UnknownPosition(Claim claim, NodeKey other) implements Conflict {}
+
+    /** The claim owns a list that gets another member. Its {@code owner} is empty for a person. */
+    record InOwnedList(Claim claim, NodeKey member, Optional<Claim> owner) implements Conflict {}
 }

@@ -14,6 +14,8 @@ import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.SchemaNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,8 +30,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodeContainer;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /**
  * The order that claims give to one ordered list. The members that only services own are sorted among the places that they have. Those of people
@@ -51,7 +55,7 @@ final class ListOrder {
         this.claims = claims;
         this.members = new ArrayList<>(present);
         for (NodeKey member : present) {
-            if (claims.isRenderedOnly(member) && !claims.outdated().contains(member)) {
+            if (isSorted(claims, member) && !claims.outdated().contains(member)) {
                 Claim claim = requireNonNull(claims.winner(member));
                 SortKeys.side(claim).ifPresentOrElse(side -> bySide.put(side, claim), () -> free.add(claim));
             }
@@ -77,6 +81,11 @@ final class ListOrder {
             all.body().forEach(member -> members.put(NodeKey.ofMember(parent, list.schema(), member), member));
         }
         return members;
+    }
+
+    /** Whether claims decide where a member stands. In an owned list that goes for those of people too. */
+    static boolean isSorted(Claims claims, NodeKey member) {
+        return claims.isRenderedOnly(member) || (claims.winner(member) != null && claims.ownsList(member.list()));
     }
 
     List<NodeKey> members() {
@@ -175,5 +184,16 @@ final class ListOrder {
 
     private static Series series(Claim claim) {
         return new Series(claim.by().instance(), claim.by().rule(), claim.by().item(), SortKeys.order(claim));
+    }
+
+    static NormalizedNode node(SchemaNode list, List<NormalizedNode> members) {
+        if (list.kind() == SchemaNode.Kind.LEAF_LIST) {
+            return LeafLists.node(
+                    list, members.stream().map(NormalizedNode::body).toList());
+        }
+        return (list.orderedByUser() ? ImmutableNodes.newUserMapBuilder() : ImmutableNodes.newSystemMapBuilder())
+                .withNodeIdentifier(list.id())
+                .withValue(members.stream().map(MapEntryNode.class::cast).toList())
+                .build();
     }
 }

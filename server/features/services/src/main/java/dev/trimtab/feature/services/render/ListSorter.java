@@ -8,8 +8,6 @@ import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.LeafLists;
-import dev.trimtab.engine.schema.SchemaNode;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,10 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
-import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /** Gives the new and the returning members of ordered lists their places, and then the lists their {@link ListOrder}. Not thread-safe. */
 final class ListSorter {
@@ -80,13 +76,13 @@ final class ListSorter {
         }
         if (!resolution.ordered.getOrDefault(list, false)) {
             present.stream()
-                    .filter(resolution.claims()::isRenderedOnly)
+                    .filter(member -> ListOrder.isSorted(resolution.claims(), member))
                     .findFirst()
                     .ifPresent(member -> conflicts.add(new Conflict.Reordered(
                             requireNonNull(resolution.claims().winner(member)))));
             return Optional.empty();
         }
-        return Optional.of(node(
+        return Optional.of(ListOrder.node(
                 list.schema(),
                 order.members().stream()
                         .map(member -> requireNonNull(nodes.get(member)))
@@ -98,7 +94,7 @@ final class ListSorter {
             List<NodeKey> members, Optional<List<List<NodeKey>>> history, List<Conflict> conflicts) {
         Claims claims = resolution.claims();
         Set<NodeKey> ofPeople = members.stream()
-                .filter(member -> !claims.isRenderedOnly(member) && !inserted.contains(member))
+                .filter(member -> !ListOrder.isSorted(claims, member) && !inserted.contains(member))
                 .collect(Collectors.toSet());
         for (NodeKey member : ofPeople.isEmpty() ? List.<NodeKey>of() : members) {
             Claim claim = claims.winner(member);
@@ -123,16 +119,5 @@ final class ListSorter {
                 .takeWhile(one -> !one.equals(member))
                 .filter(among::contains)
                 .collect(Collectors.toSet());
-    }
-
-    private static NormalizedNode node(SchemaNode list, List<NormalizedNode> members) {
-        return list.kind() == SchemaNode.Kind.LEAF_LIST
-                ? LeafLists.node(
-                        list, members.stream().map(NormalizedNode::body).toList())
-                : ImmutableNodes.newUserMapBuilder()
-                        .withNodeIdentifier(list.id())
-                        .withValue(
-                                members.stream().map(MapEntryNode.class::cast).toList())
-                        .build();
     }
 }

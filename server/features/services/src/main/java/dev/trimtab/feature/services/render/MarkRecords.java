@@ -9,7 +9,6 @@ import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.candidate.Renderer;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
@@ -80,11 +79,11 @@ final class MarkRecords {
         Set<RenderInput> instances = IntStream.range(0, present.size())
                 .filter(i -> !present.get(i).equals(wanted.get(i)))
                 .mapToObj(present::get)
-                .filter(claims::isRenderedOnly)
+                .filter(member -> ListOrder.isSorted(claims, member))
                 .map(owner)
                 .collect(Collectors.toSet());
         return present.stream()
-                .filter(member -> claims.isRenderedOnly(member) && instances.contains(owner.apply(member)))
+                .filter(member -> ListOrder.isSorted(claims, member) && instances.contains(owner.apply(member)))
                 .toList();
     }
 
@@ -95,9 +94,9 @@ final class MarkRecords {
     }
 
     /** A record may still be on its way to the log. The store then refuses its change, and the command is built again. */
-    List<RecordChange> changes(Command command, TargetId target, Set<NodeKey> touched, Claims before, Claims after) {
+    List<RecordChange> changes(TargetId target, Set<NodeKey> touched, Claims before, Claims after) {
         List<RecordChange> changes = new ArrayList<>();
-        for (NodeKey node : command.dryRun() ? Set.<NodeKey>of() : touched) {
+        for (NodeKey node : touched) {
             change(userOwned, target, node, before.userOwned(), after.userOwned())
                     .ifPresent(changes::add);
             change(overridden, target, node, before.overridden(), after.overridden())

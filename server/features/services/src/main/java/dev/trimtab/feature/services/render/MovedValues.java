@@ -28,7 +28,8 @@ record MovedValues(LoadedModel from, LoadedModel to) {
                 .map(Value::new)
                 .collect(Collectors.toSet());
         return added.stream()
-                .filter(claim -> lost.contains(new Value(claim))
+                .filter(claim -> !claim.ownsList()
+                        && lost.contains(new Value(claim))
                         && Slot.of(from, claim.node()).isEmpty())
                 .map(Claim::node)
                 .collect(Collectors.toSet());

@@ -41,9 +41,11 @@ final class OutputWriter implements Consumer<TreeDraft> {
     private final LoadedModel model;
     private final HandChange hand;
     private final ListSorter sorter;
+    private final OwnedLists owned;
     private final Resolution resolution;
 
-    OutputWriter(HandChange hand, Resolution resolution) {
+    OutputWriter(HandChange hand, Resolution resolution, OwnedLists owned) {
+        this.owned = owned;
         this.model = hand.model();
         this.hand = hand;
         this.resolution = resolution;
@@ -51,7 +53,8 @@ final class OutputWriter implements Consumer<TreeDraft> {
     }
 
     boolean hasWork() {
-        return !(resolution.released.isEmpty() && resolution.writes.isEmpty() && resolution.ordered.isEmpty());
+        return owned.hasWork()
+                || !(resolution.released.isEmpty() && resolution.writes.isEmpty() && resolution.ordered.isEmpty());
     }
 
     @Override
@@ -76,6 +79,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
         values.asMap()
                 .forEach((at, added) -> TreeEdits.merge(
                         draft, model, at, LeafLists.node(at.schema(), added), TreeEdits.LeafLists.APPEND));
+        owned.write(draft, conflicts);
         Map<Instance, NormalizedNode> lists = new LinkedHashMap<>();
         resolution.ordered.keySet().forEach(at -> draft.read(at.id()).ifPresent(list -> lists.put(at, list)));
         lists.forEach((at, list) -> sorter.sort(at, list, conflicts).ifPresent(sorted -> draft.write(at.id(), sorted)));

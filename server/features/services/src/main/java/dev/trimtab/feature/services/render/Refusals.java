@@ -126,6 +126,10 @@ record Refusals(Command command, Authorizer authorizer) {
             case Conflict.UnknownPosition(var _, NodeKey other) ->
                 owner(own) + " cannot tell whether " + place + " returns before or after " + place(target, other.path())
                         + "; put it in its place in the same transaction, or set service/mode to detached first, so that it comes as a new entry";
+            case Conflict.InOwnedList(var _, NodeKey member, Optional<Claim> by) ->
+                "conflict at " + place + ": " + owner(own) + " owns the whole list, and "
+                        + by.map(this::owner).orElse("a person") + " wants "
+                        + (mayRead(target, member.path()) ? member.name().substring(1) : "another entry") + " in it";
             case Conflict.Reordered _ -> owner(own) + " decides the order of " + place + "; change the instance";
         };
         Stream<Claim> both =

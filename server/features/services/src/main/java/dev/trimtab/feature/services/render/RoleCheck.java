@@ -26,6 +26,12 @@ record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
             return;
         }
         PolicyDecision decision = authorizer.decide(definition.principal(), Action.WRITE, target);
+        if (claim.ownsList() && !decision.allows(claim.node().path())) {
+            throw refusal(
+                    definition,
+                    claim.by().instance(),
+                    "delete all of " + refusals.place(target, claim.node().path()));
+        }
         if (!decision.isEverything() && decision.access(claim.node().path()) == PolicyDecision.Access.NONE) {
             throw refusal(
                     definition,

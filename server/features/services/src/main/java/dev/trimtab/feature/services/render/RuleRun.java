@@ -152,19 +152,14 @@ final class RuleRun {
                 item,
                 number(rule.output().priority(), context),
                 controls.adopts(scope.instance()));
-        var filler = new ShapeFiller(
-                context,
-                scope,
-                number(rule.output().order(), context),
-                rule.output().neighbour(),
-                by,
-                claim -> {
+        var filler =
+                new ShapeFiller(context, scope, number(rule.output().order(), context), rule.output(), by, claim -> {
                     if (claim.rank().isEmpty() || ranked.add(new Ranked(target, claim.node(), claim.value()))) {
                         claims.put(target, claim);
                         requireBounded(claims.size(), "values");
                     }
                 });
-        filler.fill("", rule.output().shapes());
+        filler.fill();
     }
 
     private int number(@Nullable Text text, XNode context) {

@@ -1,5 +1,7 @@
 package dev.trimtab.feature.services.render;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.schema.PathResolver;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Fills the placeholders of a rule's shapes.
@@ -25,14 +26,21 @@ import org.jspecify.annotations.Nullable;
  * @param out gets each claim
  */
 record ShapeFiller(
-        XNode context,
-        InstanceScope scope,
-        int order,
-        Rule.@Nullable Neighbour neighbour,
-        Claim.Claimant by,
-        Consumer<Claim> out) {
+        XNode context, InstanceScope scope, int order, Rule.Output output, Claim.Claimant by, Consumer<Claim> out) {
 
-    void fill(String parent, List<Shape> shapes) {
+    void fill() {
+        fill(
+                "",
+                output.shapes(),
+                output.ownedList() != null
+                        && requireNonNull(output.ownedList().parent()).parent() == null);
+    }
+
+    private void fill(String parent, List<Shape> shapes, boolean hasOwnedList) {
+        if (hasOwnedList) {
+            out.accept(Claim.ofList(
+                    new NodeKey(parent, "/" + PathResolver.pathName(requireNonNull(output.ownedList()))), by));
+        }
         for (Shape shape : shapes) {
             switch (shape) {
                 case Shape.Leaf(SchemaNode leaf, String name, Text text) ->
@@ -67,7 +75,11 @@ record ShapeFiller(
         if (shape.isClaimed()) {
             claim(node, shape.schema(), shape.position(), shape.series());
         }
-        fill(node.toString(), shape.children());
+        fill(
+                node.toString(),
+                shape.children(),
+                output.ownedList() != null
+                        && shape.schema().equals(output.ownedList().parent()));
     }
 
     private NodeKey member(String parent, SchemaNode schema, List<Text> texts) {
@@ -95,6 +107,7 @@ record ShapeFiller(
             return;
         }
         String sortKey = SortKeys.of(order, position);
+        Rule.Neighbour neighbour = output.neighbour();
         if (neighbour != null && neighbour.list().equals(schema)) {
             sortKey += new SortKeys.Side(neighbour.isBefore(), member(node.parent(), schema, neighbour.keys())).text();
         }

@@ -14,10 +14,12 @@ import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.claims.WithoutRendered;
 import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
@@ -59,7 +61,8 @@ final class TargetOutput {
     private boolean isDirty = true;
     private @Nullable Applied applied;
 
-    private record Applied(HandChange hand, Set<NodeKey> touched, Resolution resolution, OutputWriter writer) {}
+    private record Applied(
+            HandChange hand, Set<NodeKey> touched, Resolution resolution, OutputWriter writer, OwnedLists owned) {}
 
     TargetOutput(Workspace workspace, TargetId target, Returns returns, RecordStore store) {
         this.store = store;
@@ -71,7 +74,7 @@ final class TargetOutput {
 
     void remove(Claim claim) {
         isDirty = true;
-        if (before.all().contains(claim)) {
+        if (before.has(claim)) {
             removed.add(claim);
         } else {
             added.remove(claim);
@@ -81,7 +84,7 @@ final class TargetOutput {
     /** Returns whether the target did not have the claim before the command. */
     boolean add(Claim claim) {
         isDirty = true;
-        return !removed.remove(claim) && !before.all().contains(claim) && added.add(claim);
+        return !removed.remove(claim) && !before.has(claim) && added.add(claim);
     }
 
     /** Has outdated nodes written. */
@@ -104,14 +107,18 @@ final class TargetOutput {
         Set<NodeKey> renewed = Sets.union(redeployed, reordered());
         SortedSet<NodeKey> touched = new TreeSet<>(renewed);
         Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within), besideDeleted(hand))
+                .filter(claim -> !claim.ownsList())
                 .forEach(claim -> touched.add(claim.node()));
         var resolution = new Resolution(hand, before, claims(), detached(isDetached), renewed, moved(hand.model()));
         touched.forEach(resolution::decide);
-        var writer = new OutputWriter(hand, resolution);
+        Claims after = resolution.claims();
+        var owned = new OwnedLists(hand, before, after, ownedLists(hand, after), new DisplacedRecords(store, target));
+        owned.toSort().forEach(list -> resolution.ordered.put(list, true));
+        var writer = new OutputWriter(hand, resolution, owned);
         if (writer.hasWork() || applied != null) {
             workspace.draft(target).setOutput(writer);
         }
-        applied = new Applied(hand, touched, resolution, writer);
+        applied = new Applied(hand, touched, resolution, writer, owned);
     }
 
     private Set<NodeKey> moved(LoadedModel model) {
@@ -119,6 +126,18 @@ final class TargetOutput {
                 .before(target)
                 .map(earlier -> new MovedValues(earlier.served().model(), model).among(added, before))
                 .orElse(Set.of());
+    }
+
+    /** The lists, owned before or after the command, in which something may change. */
+    private Set<NodeKey> ownedLists(HandChange hand, Claims after) {
+        if (before.lists().isEmpty() && after.lists().isEmpty()) {
+            return Set.of();
+        }
+        Stream<NodeKey> ofClaims = Stream.concat(added.stream(), removed.stream())
+                .map(claim -> claim.node().list())
+                .filter(list -> before.ownsList(list) || after.ownsList(list));
+        return Stream.concat(ofClaims, hand.places().flatMap(after::listsAround))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The outdated members of the ordered lists that their instance changes anyway. */
@@ -163,7 +182,8 @@ final class TargetOutput {
     /** An overruled claim has no value to leave. */
     private Set<NodeKey> detached(Predicate<RenderInput> isDetached) {
         return removed.stream()
-                .filter(claim -> isDetached.test(claim.by().instance())
+                .filter(claim -> !claim.ownsList()
+                        && isDetached.test(claim.by().instance())
                         && requireNonNull(before.winner(claim.node())).value().equals(claim.value()))
                 .map(Claim::node)
                 .collect(Collectors.toSet());
@@ -193,7 +213,9 @@ final class TargetOutput {
 
         resolution.transferred.forEach(claim -> refusals.requireMayTransfer(target, claim));
         refusals.requireValid(target, workspace.draft(target).violations(), after, staying(applied));
-        boolean isSame = added.isEmpty()
+        OwnedLists owned = applied.owned();
+        boolean isSame = owned.records.isEmpty()
+                && added.isEmpty()
                 && removed.isEmpty()
                 && applied.touched().stream().allMatch(node -> hasSameMarks(node, after));
         if (isSame && resolution.overwritten.isEmpty() && !applied.hand().isMigration()) {
@@ -206,11 +228,16 @@ final class TargetOutput {
                 resolution.overwritten.isEmpty() ? withoutOutput(hand.model(), hand.edits()) : hand.edits(),
                 deferred(applied),
                 resolution.overwritten,
-                Stream.concat(resolution.transferred.stream().map(Claim::node), applied.writer().withDefaults.stream())
+                Streams.concat(
+                                resolution.transferred.stream().map(Claim::node),
+                                applied.writer().withDefaults.stream(),
+                                owned.removed.stream()
+                                        .filter(_ -> !workspace.command().is(Trait.FROM_FILES)))
                         .toList(),
                 sharesBefore(applied),
+                Map.copyOf(owned.members),
                 referable,
-                records.changes(workspace.command(), target, applied.touched(), before, after)));
+                stored(records.changes(target, applied.touched(), before, after), owned.records)));
     }
 
     /** What instances adopt or detach here. */
@@ -336,19 +363,30 @@ final class TargetOutput {
         LoadedModel model = last.served().model();
         return new ClaimChanges(
                 Claims.NONE,
-                List.copyOf(before.all()),
+                List.copyOf(Sets.union(before.all(), before.lists())),
                 withoutOutput(model, TreeEdits.edits(Instance.root(model), last.root(), null)),
                 List.of(),
                 List.of(),
                 List.of(),
                 before.userOwned().stream().collect(Collectors.toMap(NodeKey::toString, _ -> true)),
+                Map.of(),
                 Set.of(),
-                records.changes(
-                        workspace.command(),
-                        target,
-                        Sets.union(before.userOwned(), before.overridden()),
-                        before,
-                        Claims.NONE));
+                stored(
+                        records.changes(
+                                target, Sets.union(before.userOwned(), before.overridden()), before, Claims.NONE),
+                        before.lists().stream()
+                                .map(Claim::node)
+                                .distinct()
+                                .map(list -> new DisplacedRecords(store, target)
+                                        .read(list)
+                                        .change(Optional.empty()))
+                                .toList()));
+    }
+
+    private List<RecordChange> stored(List<RecordChange> marks, List<RecordChange> displaced) {
+        return workspace.command().dryRun()
+                ? List.of()
+                : Stream.concat(marks.stream(), displaced.stream()).toList();
     }
 
     /** An undo must not bring the values of services back as a person's. */

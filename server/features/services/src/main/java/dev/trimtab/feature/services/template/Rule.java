@@ -78,12 +78,13 @@ public record Rule(
     public record OnTargets(
             Template.Selector selector, @Nullable Text name) implements Step {}
 
-    /** What it claims, from the root of the target. */
+    /** What it claims, from the root of the target, and the list that it owns as a whole. */
     public record Output(
             List<Shape> shapes,
             @Nullable Text priority,
             @Nullable Text order,
-            @Nullable Neighbour neighbour) {}
+            @Nullable Neighbour neighbour,
+            @Nullable SchemaNode ownedList) {}
 
     /**
      * The member of an ordered list before or after which the rule's members stand.

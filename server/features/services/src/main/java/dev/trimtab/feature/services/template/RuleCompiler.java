@@ -65,7 +65,8 @@ final class RuleCompiler {
                 "priority",
                 "order",
                 "before",
-                "after");
+                "after",
+                "owns-list");
         this.instances = instances;
         this.anchor = instances;
         this.context = instances;
@@ -129,10 +130,8 @@ final class RuleCompiler {
     }
 
     private Rule.Output output(ShapeCompiler compiler) {
-        List<Shape> shapes = compiler.compile(
-                target.model().model().root(),
-                rule.require("path"),
-                rule.find("value").orElse(new Node.Mapping(rule.line(), Map.of())));
+        List<Shape> shapes =
+                compiler.compile(target.model().model().root(), rule.require("path"), rule.find("value"), ownsList());
         Text order = number("order");
         Rule.Neighbour neighbour = neighbour(compiler);
         if (order == null
@@ -147,7 +146,15 @@ final class RuleCompiler {
             throw new DocumentException(
                     order.line(), "'order' has no effect: the rule writes no list in the user's order");
         }
-        return new Rule.Output(shapes, number("priority"), order, neighbour);
+        return new Rule.Output(shapes, number("priority"), order, neighbour, ownsList() ? compiler.last() : null);
+    }
+
+    private boolean ownsList() {
+        String text = rule.find("owns-list").map(Members::text).orElse("false");
+        if (!text.equals("true") && !text.equals("false")) {
+            throw new DocumentException(rule.require("owns-list").line(), "'owns-list' is true or false");
+        }
+        return text.equals("true");
     }
 
     private Rule.@Nullable Neighbour neighbour(ShapeCompiler compiler) {

@@ -13,8 +13,11 @@ import dev.trimtab.engine.xpath.XSchema;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the path and the value of one rule against the model of its target. */
 final class ShapeCompiler {
@@ -22,7 +25,7 @@ final class ShapeCompiler {
     private final XSchema context;
     private final Set<SchemaNode> writes = new LinkedHashSet<>();
     private final Predicate<Text> followsOrder;
-    private boolean endsInOrderedList;
+    private @Nullable SchemaNode last;
     private boolean hasSeries;
 
     /** @param followsOrder whether a text comes from a loop over an ordered list */
@@ -37,7 +40,13 @@ final class ShapeCompiler {
     }
 
     boolean endsInOrderedList() {
-        return endsInOrderedList;
+        return last != null && last.orderedByUser();
+    }
+
+    /** What the path leads to; null for the root. */
+    @Nullable
+    SchemaNode last() {
+        return last;
     }
 
     /** Whether members of an ordered list take their order from a loop. */
@@ -73,23 +82,37 @@ final class ShapeCompiler {
                         .toList());
     }
 
-    List<Shape> compile(SchemaNode root, Node path, Node value) {
+    List<Shape> compile(SchemaNode root, Node path, Optional<Node> value, boolean ownsList) {
         List<PathTemplate> elements = PathTemplate.parse(Members.text(path), path.line());
-        List<Shape> shapes =
-                elements.isEmpty() ? children(root, value, false) : along(root, elements, path.line(), value);
+        List<Shape> shapes = elements.isEmpty()
+                ? children(root, value.orElse(empty(path.line())), false)
+                : along(root, elements, path.line(), value);
+        if (ownsList) {
+            if (last == null || (last.kind() != SchemaNode.Kind.LIST && last.kind() != SchemaNode.Kind.LEAF_LIST)) {
+                throw new DocumentException(path.line(), "'owns-list' needs a path to a list, an entry or a leaf-list");
+            }
+            if (last.hasSecrets()) {
+                throw new DocumentException(
+                        path.line(),
+                        "a rule cannot own " + last.path()
+                                + ": its secrets cannot be read back, so they could not return");
+            }
+            writes.add(last);
+        }
         if (writes.isEmpty()) {
             throw new DocumentException(path.line(), "the rule writes nothing; give it a 'value'");
         }
         return shapes;
     }
 
-    private List<Shape> along(SchemaNode parent, List<PathTemplate> path, int line, Node value) {
+    private List<Shape> along(SchemaNode parent, List<PathTemplate> path, int line, Optional<Node> value) {
         PathTemplate element = path.getFirst();
         SchemaNode node = child(parent, element.name(), line);
         boolean isLast = path.size() == 1;
-        endsInOrderedList = isLast && node.orderedByUser();
+        last = node;
         if (isLast && element.keys().isEmpty()) {
-            return shapes(node, value);
+            boolean hasMembers = node.kind() == SchemaNode.Kind.LIST || node.kind() == SchemaNode.Kind.LEAF_LIST;
+            return hasMembers && value.isEmpty() ? List.of() : shapes(node, value.orElse(empty(line)));
         }
         if (!element.keys().keySet().equals(Set.copyOf(node.keys()))) {
             throw new DocumentException(
@@ -100,7 +123,12 @@ final class ShapeCompiler {
                 .toList();
         return List.of(
                 isLast
-                        ? claimed(node, keys, 0, series(node, keys, 0, Shape.FIXED), children(node, value, false))
+                        ? claimed(
+                                node,
+                                keys,
+                                0,
+                                series(node, keys, 0, Shape.FIXED),
+                                children(node, value.orElse(empty(line)), false))
                         : new Shape.Inner(
                                 node,
                                 keys,
@@ -108,6 +136,10 @@ final class ShapeCompiler {
                                 0,
                                 Shape.FIXED,
                                 along(node, path.subList(1, path.size()), line, value)));
+    }
+
+    private static Node empty(int line) {
+        return new Node.Mapping(line, Map.of());
     }
 
     private static SchemaNode child(SchemaNode parent, String name, int line) {

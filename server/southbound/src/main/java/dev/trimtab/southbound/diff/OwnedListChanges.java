@@ -1,0 +1,110 @@
+package dev.trimtab.southbound.diff;
+
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.ClaimState;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.PriorValues.Cover;
+import dev.trimtab.southbound.diff.PriorValues.Saved;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/** Finds what others have in the owned lists that a change concerns, and adds it to the {@link PriorValues}. Calls block. */
+final class OwnedListChanges {
+    /** The entries to delete, and the leaf-lists that have to lose values. */
+    final Set<Path> unwanted = new LinkedHashSet<>();
+
+    private final Basis basis;
+    private final TargetSnapshot intended;
+    private final Map<NodeKey, Saved> values;
+
+    /** @param values what is saved already; it is added to */
+    OwnedListChanges(Basis basis, TargetSnapshot intended, Map<NodeKey, Saved> values) {
+        this.basis = basis;
+        this.intended = intended;
+        this.values = values;
+    }
+
+    /** Whether a node was saved because its list is owned. That list is among its causes. */
+    static boolean isOfOwnedList(NodeKey node, Saved saved) {
+        return saved.causes().contains(node.list());
+    }
+
+    /** Empty if they are no longer known, as after a restart. */
+    static Optional<Claims> claims(TargetSnapshot configuration) {
+        return configuration
+                .renderState()
+                .ifKnown()
+                .map(state -> ClaimState.of(state).claims());
+    }
+
+    /** Nothing is removed if the device does not tell. */
+    void find(List<Path> places, DeviceReads device) throws BackendUnavailableException {
+        List<Path> lists = concerned(places)
+                .map(NodeKey::path)
+                .filter(list -> Nodes.isKnown(intended.model(), list))
+                .toList();
+        if (lists.isEmpty()) {
+            return;
+        }
+        try {
+            PresentTree present = device.at(lists, intended);
+            lists.forEach(list -> add(new OwnedList(intended.model(), list, present, device.areExact())));
+        } catch (BackendRefusedException _) {
+            // The change is sent all the same.
+        }
+    }
+
+    /** A list may get its owner without an edit. */
+    @SuppressWarnings("ReferenceEquality") // the usual change must not compare all lists
+    private Stream<NodeKey> concerned(List<Path> places) {
+        Claims now = basis.claims();
+        Claims before = basis.confirmed().flatMap(OwnedListChanges::claims).orElse(Claims.NONE);
+        Stream<NodeKey> fresh = before.lists() == now.lists()
+                ? Stream.empty()
+                : now.lists().stream().map(Claim::node).filter(list -> !before.ownsList(list));
+        return Stream.concat(fresh, places.stream().flatMap(now::listsAround)).distinct();
+    }
+
+    /** A member that the instance wants too is saved as well: it may drop it later. */
+    private void add(OwnedList list) {
+        Predicate<NodeKey> isWanted = member -> Nodes.has(intended, member);
+        Predicate<NodeKey> wasSent = member -> basis.sent().stream().anyMatch(one -> Nodes.has(one, member));
+        list.without(basis.isFirst() ? wasSent.or(isWanted) : wasSent).forEach(this::save);
+        list.without(isWanted.or(member -> wasSent.test(member) && !values.containsKey(member)))
+                .forEach(other -> unwanted.add(other.instance().path()));
+    }
+
+    private void save(Match found) {
+        Instance at = found.instance();
+        NodeKey node = NodeKey.of(at.path());
+        NormalizedNode all = found.node();
+        Saved earlier = values.get(node);
+        if (earlier != null && all instanceof LeafSetNode<?> more) {
+            Stream<NormalizedNode> known = PriorState.decode(intended.model(), node, earlier).stream()
+                    .flatMap(one -> ((LeafSetNode<?>) one.node()).body().stream());
+            all = LeafLists.node(
+                    at.schema(),
+                    Stream.concat(known, more.body().stream())
+                            .map(NormalizedNode::body)
+                            .distinct()
+                            .toList());
+        }
+        values.put(node, new Saved(JsonWriter.text(at.schema(), all), List.of(node.list()), Cover.SERVICE));
+    }
+}
