@@ -103,6 +103,8 @@ const OWN: Record<string, string[]> = {
     'search /system/services',
     'route services',
     'route services/:name',
+    'route new-service',
+    'route services/:name/offer',
     'route services/:service/order',
     'route services/:service/edit',
   ],

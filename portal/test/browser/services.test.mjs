@@ -51,30 +51,111 @@ async function choose(page, action) {
   await page.waitForURL(/changes$/);
 }
 
-it('tells administrators how to add and offer a service', async () => {
+async function addEntry(page, kind, fill) {
+  await page.getByRole('button', { name: `Add ${kind}` }).click();
+  const dialog = page.getByRole('dialog');
+  await fill(dialog);
+  await dialog.getByRole('button', { name: 'Done' }).click();
+  await dialog.waitFor({ state: 'detached' });
+}
+
+it('adds and offers a service', async () => {
+  const text = `module router { namespace "urn:router"; prefix r;
+    list port { key name; leaf name { type string; } list vlan { key id; leaf id { type uint16; } leaf mtu { type uint16; } } } }`;
+  await portal.request('PUT', '/api/v1/models/router/1.0.0', { source: [{ 'file-name': 'router.yang', text, implemented: true }] });
+  for (const [name, port] of Object.entries({ r1: 'ge-1', r2: 'xe-2' })) {
+    await portal.request('POST', '/api/v1/targets', { name, model: 'router', version: '1.0.0' });
+    await portal.request('PUT', `/api/v1/targets/${name}/data`, { port: [{ name: port }] });
+  }
   const page = await portal.signedIn('services');
-  await page.getByText('trimtab services add').waitFor();
-  await portal.picture(page, 'services none');
-  await define();
-  await page.getByText('trimtab services offer camera-network').waitFor();
-  await look(portal, page, 'services not offered');
+  await page.getByRole('link', { name: 'Add service' }).click();
+  await page.getByLabel('Folder').setInputFiles(join(home, 'examples/services/camera-network/tests'));
+  await page.getByText('It has no file template.yaml').waitFor();
+  await page.getByLabel('Folder').setInputFiles(join(home, 'portal/test/browser/vpn'));
+  await page.getByLabel('Role').selectOption('operator');
+  await page.getByLabel('Shared targets').fill('r1, r2');
+  await look(portal, page, 'services add');
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await commit(page);
+
+  await page.getByRole('link', { name: 'Services', exact: true }).click();
+  await page.getByRole('link', { name: 'Offer VPN' }).click();
+  await page.getByLabel('Enterprise').fill('globex');
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await page.getByText('The template needs the label vlans.').waitFor();
+  await look(portal, page, 'services offer');
+  await page.getByLabel('Label vlans').fill('10..19');
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await commit(page);
+  assert.equal((await portal.request('GET', '/api/v1/services')).services[0].offers[0].target, 'globex-vpn');
+});
+
+it('orders an instance with nested lists, whose devices and ports are picked', async () => {
+  const page = await portal.signedIn('services');
+  const stored = async () => (await portal.request('GET', '/api/v1/targets/globex-vpn/data?content=config')).vpn[0];
+  const addRule = name => addEntry(page, 'rule', dialog => dialog.getByLabel('Name').fill(name));
+  await page.getByRole('button', { name: 'Order VPN' }).waitFor();
+  await look(portal, page, 'services catalogue');
+  await page.getByRole('button', { name: 'Order VPN' }).click();
+  await page.getByRole('textbox', { name: 'Name' }).fill('blue');
+  await addEntry(page, 'endpoint', async dialog => {
+    await dialog.getByLabel('ID', { exact: true }).fill('hq');
+    await dialog.getByRole('combobox', { name: 'Router' }).click();
+    await page.getByRole('option', { name: 'r2' }).click();
+    await dialog.getByRole('combobox', { name: 'Port' }).click();
+    await page.getByRole('option', { name: 'xe-2' }).waitFor();
+    assert.equal(await page.getByRole('option', { name: 'ge-1' }).count(), 0);
+    await page.getByRole('option', { name: 'xe-2' }).click();
+    assert.equal(await dialog.getByLabel('VLAN').count(), 0);
+    await look(portal, page, 'services endpoint');
+  });
+  await addRule('last');
+  await addEntry(page, 'rule', async dialog => {
+    await dialog.getByLabel('Name').fill('last');
+    await dialog.getByRole('button', { name: 'Done' }).click();
+    await dialog.getByText('Another entry has this already.').waitFor();
+    await dialog.getByLabel('Name').fill('first');
+  });
+  await page.getByRole('button', { name: 'Move first up' }).click();
+  await page.getByLabel('MTU').fill('100000');
+  await page.getByText('does not fit').waitFor();
+  assert.equal(await page.getByText(/line \d/).count(), 0);
+  await look(portal, page, 'services nested');
+  await page.getByLabel('MTU').fill('1400');
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await commit(page);
+  assert.deepEqual((await portal.request('GET', '/api/v1/targets/r2/data')).port[0].vlan, [{ id: 10, mtu: 1400 }]);
+
+  await page.goto(`${portal.url}/portal/services/vpn`);
+  await page.getByRole('link', { name: 'Edit blue' }).click();
+  await addRule('middle');
+  await page.getByRole('button', { name: 'Move middle up' }).click();
+  await page.getByRole('button', { name: 'Remove hq' }).click();
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await commit(page);
+  const { endpoint, rule } = await stored();
+  assert.equal(endpoint, undefined);
+  assert.deepEqual(rule, [{ name: 'first' }, { name: 'middle' }, { name: 'last' }]);
 });
 
 it('orders, edits, suspends, resumes and deletes an instance', async () => {
+  await define();
   await offer();
   const page = await asOperator();
   const vlans = async () => (await portal.request('GET', '/api/v1/targets/berlin-fabric/data')).vlan.map(({ id }) => id).sort();
 
   await page.getByRole('button', { name: 'Order Camera network' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('yard');
-  await page.getByRole('textbox', { name: 'Site' }).fill('paris');
+  await page.getByRole('combobox', { name: 'Site' }).fill('paris');
+  await page.keyboard.press('Escape');
   await page.getByRole('textbox', { name: 'UPF' }).fill('upf-yard');
   assert.equal(await page.getByLabel(/VLAN|Subnet|Mode|Adopt/).count(), 0);
   await page.getByRole('button', { name: 'Review changes' }).click();
   await page.getByText('a rule does not hold').waitFor();
   await look(portal, page, 'services refused');
 
-  await page.getByRole('textbox', { name: 'Site' }).fill('berlin');
+  await page.getByRole('combobox', { name: 'Site' }).fill('ber');
+  await page.getByRole('option', { name: 'berlin' }).click();
   await page.getByRole('button', { name: 'Review changes' }).click();
   await page.getByRole('link', { name: 'Slice acme-yard-cameras' }).waitFor();
   assert.equal(await page.getByRole('button', { name: /^Undo / }).count(), 1);

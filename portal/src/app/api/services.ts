@@ -26,6 +26,12 @@ export class Services {
     return found;
   }
 
+  /** The values that a leaf of an instance can have, with those that the instance has so far. */
+  async choices(name: string, target: string, leaf: string, given: Record<string, string>, text: string): Promise<{ value: string }[]> {
+    const body = { target, leaf, text, given: Object.entries(given).map(([other, value]) => ({ leaf: other, value })) };
+    return (await this.http.post(url('/api/v1/services/{name}/choices', { name }), body)).values.map(value => ({ value }));
+  }
+
   instances(name: string, query: QueryOf<typeof INSTANCES, 'get'>, signal?: AbortSignal): Promise<Instances> {
     return this.http.get(url(INSTANCES, { name }), query, signal);
   }

@@ -48,6 +48,8 @@ export class Hinted {
 
   private async all(hint: Hint, spot: Spot, text: string): Promise<Pick[]> {
     switch (hint.pick) {
+      case 'supplied':
+        return hint.values?.(text.trim().split(/\s+/)[0]) ?? [];
       case 'target':
         return (await this.targets.list()).map(({ name, model }) => ({ value: name, text: model }));
       case 'model':

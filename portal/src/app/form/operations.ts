@@ -55,7 +55,8 @@ function ofList({ schema }: SubList, before: unknown, after: unknown, target: st
     new Map(((entries ?? []) as Record<string, unknown>[]).map(entry => [formatPath(entryOf(path, keysOf(schema), entry)), entry]));
   const [old, now] = [byPlace(before), byPlace(after)];
   const kept = (places: Iterable<string>) => [...places].filter(place => old.has(place) && now.has(place));
-  if (schema['x-yang-ordered-by'] === 'user' && !isSame(kept(old.keys()), kept(now.keys()))) {
+  const appended = [...kept(old.keys()), ...[...now.keys()].filter(place => !old.has(place))];
+  if (schema['x-yang-ordered-by'] === 'user' && !isSame(appended, [...now.keys()])) {
     return [{ operation: 'replace', target, path: formatPath(path), value: after }];
   }
   const gone = [...old.keys()].filter(place => !now.has(place)).map(place => ({ operation: 'delete' as const, target, path: place }));

@@ -62,7 +62,9 @@ export interface Hint {
   adapter?: string;
   purpose?: string;
   /** These are of a leaf; `trimtab-guides.yang` describes them. */
-  pick?: 'offered' | 'target' | 'model' | 'version' | 'adapter' | 'role' | 'user' | 'group' | 'credentials' | PathKind;
+  pick?: 'offered' | 'target' | 'model' | 'version' | 'adapter' | 'role' | 'user' | 'group' | 'credentials' | 'supplied' | PathKind;
+  /** For `supplied`, which only pages set: the values with a text in them. */
+  values?: (text: string) => Promise<{ value: string }[]>;
   'pick-of'?: string;
   'units-of'?: string;
   'credential-file'?: string[];

@@ -6,6 +6,8 @@ export const FEATURE: Extension = {
   routes: [
     { path: 'services', title: 'Services', loadComponent: () => import('./services').then(m => m.ServicesPage) },
     { path: 'services/:name', title: 'Service', loadComponent: () => import('./service').then(m => m.ServicePage) },
+    { path: 'new-service', title: 'Add a service', loadComponent: () => import('./new-service').then(m => m.NewServicePage) },
+    { path: 'services/:name/offer', title: 'Offer', loadComponent: () => import('./offer').then(m => m.OfferPage) },
     { path: 'services/:service/order', title: 'Order', data: { isNew: true }, loadComponent: editPage },
     { path: 'services/:service/edit', title: 'Edit', loadComponent: editPage },
   ],

@@ -1,13 +1,13 @@
 import { Component, computed, inject, input } from '@angular/core';
 import { MatMenuModule } from '@angular/material/menu';
-import { Router } from '@angular/router';
+import { Router, RouterLink } from '@angular/router';
 import { Offer, Service } from '@portal/api/services';
 import { Session } from '@portal/api/session';
 
 /** Leads to the form of a new instance, or says why nothing can be ordered. */
 @Component({
   selector: 'tt-order-button',
-  imports: [MatMenuModule],
+  imports: [MatMenuModule, RouterLink],
   template: `
     @if (service().problem; as problem) {
       <p class="wrong">{{ problem }}</p>
@@ -23,20 +23,23 @@ import { Session } from '@portal/api/session';
         }
       </mat-menu>
     } @else if (session.isAdministrator()) {
-      <p class="soft">No enterprise has it yet. Offer it with</p>
-      <code>trimtab services offer {{ service().name }} <span>--enterprise NAME</span></code>
+      <p class="soft">No enterprise has it yet.</p>
     } @else {
       <p class="soft">To order it, ask an administrator.</p>
     }
+    @if (session.isAdministrator() && !service().problem) {
+      <a class="button" [routerLink]="['/services', service().name, 'offer']" [attr.aria-label]="'Offer ' + title()">Offer</a>
+    }
   `,
-  styles: ':host { overflow-wrap: anywhere; } code span { white-space: nowrap; }',
+  styles: ':host { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; overflow-wrap: anywhere; }',
 })
 export class OrderButton {
   private readonly router = inject(Router);
   protected readonly session = inject(Session);
   readonly service = input.required<Service>();
   protected readonly offers = computed(() => this.service().offers.filter(offer => offer.mayWrite));
-  protected readonly label = computed(() => `Order ${this.service().title || this.service().name}`);
+  protected readonly title = computed(() => this.service().title || this.service().name);
+  protected readonly label = computed(() => `Order ${this.title()}`);
 
   protected order({ target }: Offer): void {
     const { name, list } = this.service();

@@ -13,7 +13,13 @@ import { OrderButton } from './order-button';
   selector: 'tt-services',
   imports: [Empty, OrderButton, ProblemNote, RouterLink],
   template: `
-    <h1>Services</h1>
+    <div class="row">
+      <h1>Services</h1>
+      <div class="grow"></div>
+      @if (session.isAdministrator()) {
+        <a class="button" routerLink="/new-service">Add service</a>
+      }
+    </div>
     <p class="soft">Pick one and fill in a short form. You see what it will change before you commit.</p>
     @if (all.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="all.reload()" />
@@ -38,8 +44,7 @@ import { OrderButton } from './order-button';
       <div class="card">
         <tt-empty title="No services yet">
           @if (session.isAdministrator()) {
-            A service is a folder with a model and a template. There are two in examples/services. Add one with<br />
-            <code>trimtab services add FOLDER --role operator</code>
+            A service is a folder with a model and a template. There are some in examples/services.
           } @else {
             Administrators of the server offer them to your enterprise.
           }

@@ -27,6 +27,8 @@ import { latest } from '../../ui/latest';
 import { pageOf } from '../../ui/place-link';
 import { ProblemNote } from '../../ui/problem-note';
 import { copyOf } from '../../model/copy';
+import { EntryLists } from './entry-lists';
+import { InstanceForm, withoutLine } from './instance-form';
 
 /** With more changes than this, the rules are checked in the review only. */
 const CHECKED_MAX = 200;
@@ -34,7 +36,7 @@ const CHECKED_MAX = 200;
 /** Changes a node, or makes a new entry where the path is that of a list. Nothing is committed here: it goes to the basket. */
 @Component({
   selector: 'tt-edit',
-  imports: [Crumbs, NodeForm, ProblemNote, RouterLink],
+  imports: [Crumbs, EntryLists, NodeForm, ProblemNote, RouterLink],
   template: `
     @if (service()) {
       <a class="soft small" [routerLink]="['/services', service()]">All instances</a>
@@ -60,7 +62,9 @@ const CHECKED_MAX = 200;
         [document]="loaded.value().document" [target]="target()" [path]="place()" [isNew]="isNew()" [(asJson)]="asJson"
         [action]="service() ? 'Review changes' : 'Add to changes'" [omitted]="loaded.value().omitted"
         [save]="save" [violations]="violations()" [wanted]="field()" [templates]="loaded.value().templates" (cancelled)="cancel()"
-      />
+      >
+        @if (loaded.value().form; as form) { <tt-entry-lists [document]="loaded.value().document" [form]="form" [target]="target()" [path]="place()" /> }
+      </tt-node-form>
     }
   `,
   styles: 'tt-node-form, tt-problem, p { display: block; margin-top: 16px; }',
@@ -102,14 +106,15 @@ export class EditPage {
     loader: async ({ params: { target, place, isNew, from, service }, abortSignal }) => {
       const schema = await this.schemas.get(await this.targets.get(target, abortSignal), schemaPath(place));
       const keys = keysOf(schema);
-      const omitted = service ? ['service', ...(await this.services.get(service, abortSignal)).allocated] : [];
+      const form = service ? await this.formOf(service, target, abortSignal) : undefined;
+      const omitted = form?.omitted ?? [];
       const all = withOptional(writable(layout(schema, keys)), omitted);
       const copy = isNew && from ? await this.copy(target, parsePath(from), all, abortSignal) : { node: {}, leftOut: [] };
       const node = isNew ? copy.node : await this.read(target, place, all, abortSignal);
-      const document = new NodeDocument(all, node);
+      const document = form?.document(all, node) ?? new NodeDocument(all, node);
       const unsent = new Unsent(`${this.session.person()?.name} ${target} ${formatPath(place)} ${isNew} ${from}`);
       this.isRestored.set(unsent.restore(document, node));
-      return { keys, node, omitted, leftOut: copy.leftOut, document, unsent, templates: isNew && !from ? schema['x-hint']?.template : undefined };
+      return { keys, node, form, omitted, leftOut: copy.leftOut, document, unsent, templates: isNew && !from ? schema['x-hint']?.template : undefined };
     },
   });
 
@@ -133,7 +138,9 @@ export class EditPage {
     const isAsItWas = this.field() && this.loaded.hasValue() && !this.loaded.value().document.isChanged();
     return isAsItWas && this.basket.review.hasValue() ? findingsOf(this.basket.review.value()).violations.filter(({ target }) => target === this.target()) : [];
   });
-  protected readonly violations = computed(() => (this.toCheck() && this.lastChecked()) || this.reviewed());
+  protected readonly violations = computed(() =>
+    ((this.toCheck() && this.lastChecked()) || this.reviewed()).map(violation => ({ ...violation, message: withoutLine(violation.message) })),
+  );
 
   constructor() {
     effect(() => {
@@ -148,6 +155,11 @@ export class EditPage {
       if (!news() || !this.loaded.hasValue() || !this.loaded.value()) return;
       void untracked(() => this.renew()).catch(() => undefined); // told when it is sent
     });
+  }
+
+  private async formOf(service: string, target: string, signal: AbortSignal): Promise<InstanceForm> {
+    const { allocated, picked = [] } = await this.services.get(service, signal);
+    return new InstanceForm({ omitted: ['service', ...allocated], picked }, (...asked) => this.services.choices(service, target, ...asked));
   }
 
   private async copy(target: string, from: Path, all: Layout, signal: AbortSignal): Promise<ReturnType<typeof copyOf>> {

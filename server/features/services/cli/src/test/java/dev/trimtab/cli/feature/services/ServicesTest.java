@@ -126,4 +126,24 @@ class ServicesTest {
         assertThat(run(line).code()).isEqualTo(2);
         assertThat(server.lines()).allMatch(request -> request.startsWith("GET"));
     }
+
+    @Test
+    void theMovesOfAFolderGoIntoItsModel() throws IOException {
+        Files.writeString(service.resolve("migration.yaml"), "- {from-version: 1.0.0, from: /net/mtu, to: /net/size}");
+        assertThat(run("add " + service).code()).isZero();
+        assertThat(sent()).contains("'move':[{'from-version':'1.0.0','from':'/net/mtu','to':'/net/size'}]");
+        Files.writeString(service.resolve("migration.yaml"), "from: /net/mtu");
+        assertThat(run("add " + service).err()).contains("migration.yaml must be a list");
+    }
+
+    @Test
+    void aDryRunPrintsTransfersAndWarnings() {
+        answer(
+                COMMIT + "?dry-run=true",
+                200,
+                "{'targets':[],'warnings':['no target'],'transfers':[{'kind':'adopt','target':'r','path':'/mtu','value':'9'}]}");
+        var result = run("add --dry-run " + service);
+        assertThat(result.out()).contains("r: would adopt /mtu = 9");
+        assertThat(result.err()).contains("no target");
+    }
 }
