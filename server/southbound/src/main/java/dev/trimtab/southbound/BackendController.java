@@ -45,6 +45,7 @@ import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.TargetState;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -130,14 +131,17 @@ final class BackendController implements Controller {
     /** Blocks. An exclusive device has nothing of others. */
     List<BackendPreview> previews(TargetChange change, TargetSnapshot present, boolean isUndo) {
         Previewer running = previewer;
-        if (running != null && running.isOffered()) {
-            return change.edits().isEmpty()
-                    ? List.of()
-                    : running.of(change, present.model().root(), isUndo);
+        if (running == null) {
+            return List.of();
         }
-        return running == null || connection.exclusive() || connection.adapter() != null
-                ? List.of()
-                : running.ofOwnedLists(change, present);
+        List<BackendPreview> all = new ArrayList<>();
+        if (running.isOffered() && !change.edits().isEmpty()) {
+            all.addAll(running.of(change, present.model().root(), isUndo));
+        }
+        if (!connection.exclusive() && connection.adapter() == null) {
+            all.addAll(running.ofOwnedLists(change, present));
+        }
+        return List.copyOf(all);
     }
 
     /** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */

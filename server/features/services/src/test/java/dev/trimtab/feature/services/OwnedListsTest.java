@@ -86,6 +86,26 @@ class OwnedListsTest {
     }
 
     @Test
+    void theRoleMustAllowTheWholeList() {
+        lab.commit(put(
+                "system",
+                "/system/roles/role[name=some]",
+                "{'permission':[{'name':'p','action':['read','write'],'target':['core'],'allow':['/lag[name=l]']}]}"));
+        lab.commit(put("system", "/system/services/service[name=net]/role", "'some'"));
+
+        assertThat(lab.refusal(net("a", "{'vlan':10,'filtered':true}")))
+                .contains("role 'some'", "may not delete all of /lag");
+    }
+
+    @Test
+    void aListWithSecretsCannotBeOwned() {
+        String template = HEAD.replace("box, version: 1.0.0, name: core", "nets, version: 1.0.0, name: globex")
+                + "  - {name: r, target: core, path: /net, owns-list: true}";
+
+        assertThat(lab.refusal(service("bad", template))).contains("cannot be read back");
+    }
+
+    @Test
     void aDryRunNamesWhatStaysOnlyToThoseWhoMayReadIt() {
         var core = new TargetId("core");
 

@@ -41,6 +41,9 @@ record Returns(ConfigStore store, List<Transaction> removals, boolean resumes, b
         Deque<Transaction> open = removals.stream()
                 .filter(removal -> removal.targets().containsKey(target))
                 .collect(Collectors.toCollection(ArrayDeque::new));
+        if (open.isEmpty()) {
+            return Optional.of(List.of());
+        }
         List<List<NodeKey>> states = new ArrayList<>();
         List<NodeKey> members = List.copyOf(present);
         ReverseHistory history = ReverseHistory.of(store, target, Long.MAX_VALUE);
