@@ -88,6 +88,12 @@ export class Targets {
     await this.http.post(url('/api/v1/targets/{target}/drift/correct', { target: name }));
   }
 
+  /** The edits that would make what the backend has the configuration. */
+  async adoption(name: string): Promise<components['schemas']['ApiEdit'][]> {
+    const { targets } = await this.http.post(url('/api/v1/targets/{target}/drift/adopt', { target: name }), undefined, { 'dry-run': true });
+    return targets?.find(({ target }) => target === name)?.edits ?? [];
+  }
+
   /** One that is only in the caller's changes is there, too. */
   async get(name: string, signal?: AbortSignal): Promise<Target> {
     const target = url('/api/v1/targets/{target}', { target: name });

@@ -145,7 +145,9 @@ export class BackendPage {
   /** What the backend has goes to the changes, where it is checked and committed. */
   protected takeOver(): Promise<boolean> {
     return this.attempt.run(async () => {
-      await this.basket.add(this.edits().filter(edit => !isOrder(edit)).map(toOperation));
+      const target = this.target();
+      const edits = await this.api.adoption(target);
+      await this.basket.add(edits.map(edit => toOperation({ ...edit, target })));
       await this.router.navigate(['/changes']);
     });
   }
@@ -165,11 +167,6 @@ function partsOf(configuration: unknown): string[] {
   });
 }
 
-/** The order of a list's entries cannot be taken over: those of others are among them. */
-function isOrder({ before }: Edit): boolean {
-  return Array.isArray(before) && typeof before[0] === 'object';
-}
-
-function toOperation({ target, path, before }: Edit): Operation {
-  return before === undefined ? { operation: 'delete', target, path } : { operation: 'replace', target, path, value: before };
+function toOperation({ target, path, after }: Edit): Operation {
+  return after === undefined ? { operation: 'delete', target, path } : { operation: 'replace', target, path, value: after };
 }

@@ -650,7 +650,7 @@ components:
           description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.
         set-aside:
           type: array
-          description: The changes of service instances that the device has refused and does not get. Each has a path and the reason.
+          description: The changes of service instances that the device has refused and does not get. Each has its transaction and the reason.
           items: {type: string}
         left-behind:
           type: array
@@ -711,6 +711,10 @@ components:
           type: array
           description: 'What others have added inside our entries and ordered lists (`before`), where that is no drift; at most 1,000.'
           items: {$ref: '#/components/schemas/ApiEdit'}
+        unknown:
+          type: array
+          description: 'The paths that could not be compared: the device does not show them, or their values cannot be read. At most 1,000.'
+          items: {type: string}
     PickList:
       type: object
       required: [values, more]

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.TargetResult;
@@ -158,7 +159,77 @@ class ReadBackTest {
 
         assertThat(result.status()).isEqualTo(Status.DIFFERS);
         assertThat(result.message()).contains("although it confirmed the delete: " + deleted);
-        awaitState("left-behind");
+        awaitState("left-behind", "drifted");
+        device().habit = _ -> {};
+        restart();
+        assertThat(paths(compare().edits())).containsExactly(deleted);
+        assertThat(compare().additions()).isEmpty();
+        southbound.correct(ROUTER);
+        await().atMost(LONG).until(() -> compare().edits().isEmpty());
+        assertThat(device().at(deleted)).isEmpty();
+    }
+
+    @Test
+    void entryThatComesBackWithoutOurValuesIsNoDrift() throws InterruptedException {
+        add("'drift':'report'");
+        outcome(update(ANN, "{'password':'x','shell':'sh'}"));
+        device().habit = self -> self.configure(ANN, "{\"password\":\"x\"}");
+
+        assertThat(outcome(delete(ANN)).status()).isEqualTo(Status.DIFFERS);
+
+        assertThat(compare().edits()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"#1,DIFFERS", "********,APPLIED"})
+    void newPasswordWithTheEarlierHashDiffersAlsoAfterACorrection(String shown, Status expected) throws InterruptedException {
+        add("'drift':'report'");
+        device().habit = self -> self.configure(ANN + "/password", "\"" + shown + "\"");
+        outcome(user("ann"));
+
+        assertThat(outcome(update(ANN + "/password", "'next'")).status()).isEqualTo(expected);
+
+        southbound.correct(ROUTER);
+        outcome(update("/login/banner", "'after the correction'"));
+        assertThat(compare().edits()).hasSize(expected == Status.DIFFERS ? 1 : 0);
+    }
+
+    @Test
+    void maskIsNotImportedAsAPassword() {
+        add("'drift':'report','hashed-path':['/login/key']");
+        device().configure("/login", "{\"key\":\"********\",\"banner\":\"********\"}");
+
+        DeviceConfiguration found = southbound.read(ROUTER, "");
+
+        assertThat(found.json()).contains("banner").doesNotContain("key");
+        assertThat(found.foreign()).extracting(node -> node.path().toString()).containsExactly("/login/key");
+    }
+
+    @Test
+    void adoptedEntryKeepsItsPlaceAndTheDeviceGetsNoNewOrder() throws InterruptedException {
+        add("'drift':'adopt','strict-path':['/acl']");
+        outcome(user("ann"), update("/acl", "{'rule':[{'id':'deny'}]}"));
+        device().configure("/acl", "{\"rule\":[{\"id\":\"last\"}]}");
+        device().remove("/acl/rule[id=deny]");
+        device().configure("/acl", "{\"rule\":[{\"id\":\"deny\"},{\"id\":\"log\"}]}");
+        String before = device().at("/acl/rule");
+
+        southbound.compare(ROUTER);
+
+        await().atMost(LONG).until(() -> server.json(ROUTER, "/acl", Content.CONFIG).contains("last"));
+        outcome(update("/login/banner", "'after the adoption'"));
+        assertThat(device().at("/acl/rule")).isEqualTo(before);
+        assertThat(compare().edits()).isEmpty();
+    }
+
+    @Test
+    void entryWithOurOwnUnreadableValueIsDeleted() throws InterruptedException {
+        add("'drift':'report'");
+        outcome(update(ANN, "{'password':'x','shell':'sh'}"));
+        device().unreadable.add(ANN + "/shell");
+
+        assertThat(outcome(delete(ANN)).message()).isEmpty();
+        assertThat(device().at(ANN)).isEmpty();
     }
 
     @Test
@@ -302,7 +373,7 @@ class ReadBackTest {
         if (readsBack) {
             assertThat(written.message()).contains("does not show", ANN);
             assertThat(compare().edits()).isEmpty();
-            awaitState("not-verified", "does not show");
+            assertThat(compare().unknown()).containsExactly(Path.parse(ANN)); awaitState("not-verified", "cannot read: /login/user\"");
         }
 
         TargetResult deleted = outcome(delete(ANN));

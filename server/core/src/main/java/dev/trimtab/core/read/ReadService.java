@@ -130,9 +130,21 @@ public final class ReadService {
 
     private VisibleTarget seen(Principal principal, PolicyDecision decision, TargetView view) {
         TargetId target = view.snapshot().target();
+        Visibility visibility = authorizer.visibility(decision, principal, target, view.model().root());
         return new VisibleTarget(
                 view,
-                authorizer.visibility(decision, principal, target, view.model().root()));
+                target.equals(TargetId.SYSTEM) && !visibility.seesAllOf(Path.ROOT)
+                        ? new TargetStatusVisibility(visibility, name -> readsAll(principal, name))
+                        : visibility);
+    }
+
+    /** A name in a request's path may be no target's. */
+    private boolean readsAll(Principal principal, String target) {
+        try {
+            return authorizer.decide(principal, Action.READ, new TargetId(target)).allows(Path.ROOT);
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
     }
 
     /** Whether {@code principal} may change everything in a target. */

@@ -53,7 +53,11 @@ public final class DeviceMemory {
         /** The device has confirmed our node, and does not show it. */
         HIDDEN,
         /** The device itself has put the node into our new entry. */
-        ADDED
+        ADDED,
+        /** The device has confirmed the delete of our node, and still has it. */
+        KEPT,
+        /** The device has confirmed a new value, and still has the hash of the earlier one. The digest is of that hash and the new value. */
+        STALE
     }
 
     /** What a device showed at a path right after a change. */
@@ -89,6 +93,11 @@ public final class DeviceMemory {
     public boolean hides(Path node) {
         return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
                 .anyMatch(path -> knows(Kind.HIDDEN, path, null));
+    }
+
+    /** The paths of all facts of one kind. */
+    public List<Path> paths(Kind kind) {
+        return within(Path.ROOT).stream().filter(fact -> fact.kind() == kind).map(Fact::path).toList();
     }
 
     /** Whether a node, or one below it, is hidden. */

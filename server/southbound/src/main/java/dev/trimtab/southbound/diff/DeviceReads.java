@@ -117,6 +117,11 @@ public final class DeviceReads {
         return backend.readsExactly();
     }
 
+    /** Whether the device has something that cannot be decoded, and that may be this node. */
+    boolean isUnreadable(Instance node, TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
+        return PresentTree.of(intended.model(), at(node), intended.root()).isUnreadable(node.path());
+    }
+
     /** Whether the device has a node. */
     public boolean has(Instance node, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.diff;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.tree.Edit;
@@ -33,7 +34,7 @@ final class ForeignConfig {
             return _ -> true;
         }
         boolean isUnderstood = present.foreign().stream()
-                .allMatch(node -> memory.knows(DeviceMemory.Kind.ADDED, node.path(), node.value()));
+                .allMatch(node -> memory.knows(DeviceMemory.Kind.ADDED, node.path(), node.value()) || isOurLeaf(before, node.path()));
         if (!isUnderstood || !present.configures(entry, device.areExact())) {
             return _ -> true;
         }
@@ -43,5 +44,10 @@ final class ForeignConfig {
                         .map(Edit::path)
                         .toList();
         return at -> theirs.stream().anyMatch(their -> at.contains(their) || their.contains(at));
+    }
+
+    /** Its value may be a mask, or have an odd byte. */
+    private static boolean isOurLeaf(TargetSnapshot before, Path path) {
+        return Nodes.at(before, path).stream().anyMatch(ours -> ours.instance().schema().kind() == SchemaNode.Kind.LEAF);
     }
 }

@@ -1,5 +1,19 @@
 package dev.trimtab.southbound.diff;
 
+import java.util.List;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.json.Leaves;
+import java.util.regex.Pattern;
+import dev.trimtab.model.Violation;
+import dev.trimtab.engine.json.Visibility;
+import java.util.ArrayList;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.model.Value;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -14,6 +28,14 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
     private static final String CRYPT_HASH = "urn:ietf:params:xml:ns:yang:iana-crypt-hash";
     private static final String OPENCONFIG_MARK = "openconfig-hashed-value";
 
+    private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
+ private static final Pattern MASK = Pattern.compile("(?i)\"(\\*+|x{4,}|[<(](removed|hidden|redacted|masked|secret)[>)]|.*SECRET-DATA.*|)\"");
+
+    /** Whether a value, as JSON, is what devices show in place of any password. */
+    public static boolean isMask(String json) {
+        return MASK.matcher(json).matches();
+    }
+
     public boolean contains(Instance at) {
         SchemaNode leaf = at.schema();
         return Nodes.isValue(leaf)
@@ -22,6 +44,22 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
                         || settings.isHashed(at.path())
                         || (leaf.kind() != SchemaNode.Kind.ANYDATA && isCryptHash(leaf.type()))
                         || hasOpenConfigMark(leaf));
+    }
+
+    /** A device's configuration for an import. A mask in place of a password would later be written as the password. */
+    public PresentTree withoutMasks(LoadedModel model, PresentTree present) {
+        var draft = new TreeDraft(present.tree().newModification());
+        List<Violation> foreign = new ArrayList<>(present.foreign());
+        Leaves.walk(Instance.root(model), present.root(), CONFIGURED, Visibility.ALL, Existence.STORED, (path, leaf, value) -> {
+            if (leaf.kind() == SchemaNode.Kind.LEAF && value instanceof Value.Text(String text) && isMask('"' + text + '"') && !path.hasWildcard()) {
+                Instance at = PathResolver.logged(model, path);
+                if (contains(at)) {
+                    TreeEdits.delete(draft, at);
+                    foreign.add(new Violation(path, "masked", null, "the device shows a mask, and not the value", null));
+                }
+            }
+        });
+        return new PresentTree(TreeEdits.after(draft.finish()), foreign);
     }
 
     /** Source: RFC 7317, section 5. */

@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.diff;
 
+import java.util.Optional;
+import java.nio.charset.StandardCharsets;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.FittingReader;
@@ -123,6 +125,14 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
                 && config.choices().isEmpty();
         return tree.readNode(config != null && hasConfig ? node.id().node(config.id()) : node.id())
                 .isPresent();
+    }
+
+    /** The configuration at a node; empty if the device does not show it, or the model has none. */
+    public Optional<String> json(LoadedModel model, Path node) {
+        return Optional.of(node)
+                .filter(path -> Nodes.isKnown(model, path))
+                .map(path -> PathResolver.logged(model, path))
+                .flatMap(at -> tree.readNode(at.id()).map(found -> new String(Difference.json(at.schema(), found), StandardCharsets.UTF_8)));
     }
 
     /** False if it has something, and none of it fits the model. It has then lost our configuration, or uses another model. */

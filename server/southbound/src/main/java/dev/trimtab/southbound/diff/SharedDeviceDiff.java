@@ -72,7 +72,7 @@ public final class SharedDeviceDiff {
         this.intended = leafLists.addTo(intended, basis, places);
         this.unwritten = hasHeld ? this.intended : Nodes.edited(this.intended, hashed(basis.memory()));
         this.cleared = prior.unwanted();
-        unwanted.addAll(hasHeld ? Set.of() : unwanted(basis));
+        if (!hasHeld) { unwanted.addAll(unwanted(basis)); unwanted.addAll(kept(basis.memory())); }
         cleared.stream().filter(path -> Nodes.at(intended, path).isEmpty()).forEach(unwanted::add);
         this.hasHeld = hasHeld;
         this.deletes = new OwnDeletes(device, basis, held, this.intended, leafLists, prior.released());
@@ -154,6 +154,14 @@ public final class SharedDeviceDiff {
                             .collect(Collectors.toCollection(LinkedHashSet::new));
         } catch (BackendRefusedException _) {
             return Set.of();
+        }
+    }
+
+    private List<Path> kept(DeviceMemory memory) throws BackendUnavailableException {
+        try {
+            return KeptNodes.of(memory, device, intended).stream().map(Edit::path).toList();
+        } catch (BackendRefusedException _) {
+            return List.of();
         }
     }
 

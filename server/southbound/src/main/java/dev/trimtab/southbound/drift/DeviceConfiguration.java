@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.southbound.diff.HashedLeaves;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -53,14 +55,14 @@ public record DeviceConfiguration(
     }
 
     /** @throws dev.trimtab.engine.failure.FailureException if the backend does not answer, or does not tell what it has */
-    static DeviceConfiguration of(TargetSnapshot now, Backend backend) {
+    static DeviceConfiguration of(TargetSnapshot now, Backend backend, ConnectionSettings.Drift settings) {
         return ask(backend, () -> {
             LoadedModel model = now.model();
             Inspection inspection = inspection(backend).orElse(null);
             if (inspection != null) {
                 return DiscoveryFilter.of(now, inspection.discover(JsonWriter.text(model.root(), now.root())));
             }
-            PresentTree present = PresentTree.of(model, backend.read(Path.ROOT), null);
+            PresentTree present = new HashedLeaves(backend.habits(), settings).withoutMasks(model, PresentTree.of(model, backend.read(Path.ROOT), null));
             byte[] json = JsonWriter.write(model.root(), present.root(), CONFIGURED, Visibility.ALL);
             return fitting(now.served(), json, present.foreign());
         });

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.southbound.diff.KeptNodes;
+import java.util.Map;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -46,7 +49,8 @@ final class DriftCheck {
      * @param unfit see {@link Drift#unfit}
      * @param leftovers see {@link Drift#leftovers}
      * @param additions see {@link Drift#additions}
-     * @param unknown the nodes that the device does not show, or whose values cannot be read
+     * @param unknown see {@link Drift#unknown}
+     * @param orders see {@link Drift#orders}
      * @param hasLostMost whether it lacks most of what it was given
      * @param isUnderstood see {@link PresentTree#isUnderstood}
      */
@@ -55,8 +59,7 @@ final class DriftCheck {
             List<Edit> unfit,
             Set<Path> leftovers,
             List<Edit> additions,
-            List<Path> unknown,
-            boolean hasLostMost,
+            List<Path> unknown, Map<Path, List<Path>> orders, boolean hasLostMost,
             boolean isUnderstood) {}
 
     private DriftCheck(BackendContext context, TargetSnapshot given, PresentTree present) {
@@ -101,16 +104,15 @@ final class DriftCheck {
                         .deletes(member -> claims.winner(member) != null).stream())
                 .filter(other -> Nodes.at(given, other.path()).isEmpty())
                 .forEach(check.edits::add);
-        check.addAdditions(new Additions(given.model(), ours, present, backend.readsExactly()).at(Path.ROOT));
+        List<Edit.Delete> kept = KeptNodes.of(context.memory(), new DeviceReads(backend), given); check.edits.addAll(kept); check.addAdditions(new Additions(given.model(), ours, present, backend.readsExactly()).at(Path.ROOT));
         Set<Path> leftovers = check.addLeftovers(comparison, late);
-        check.forgetShown();
+        kept.forEach(delete -> leftovers.add(delete.path())); check.forgetShown();
         return new Found(
                 check.edits,
                 List.of(),
                 leftovers,
                 check.additions,
-                check.unknown,
-                comparison.losesMost(check.edits),
+                check.unknown, check.orders(), comparison.losesMost(check.edits),
                 present.isUnderstood());
     }
 
@@ -143,6 +145,18 @@ final class DriftCheck {
                             JsonWriter.text(node.instance().schema(), node.node()))));
         }
         return paths;
+    }
+
+    private Map<Path, List<Path>> orders() {
+        return edits.stream()
+                .filter(Edit.Delete.class::isInstance)
+                .map(edit -> PathResolver.logged(given.model(), edit.path()))
+                .filter(at -> at.isEntry() && at.schema().orderedByUser())
+                .map(at -> Nodes.list(at.path()))
+                .distinct()
+                .collect(Collectors.toMap(list -> list, list -> PathResolver.expand(given.model(), list, present.root()).stream()
+                        .map(entry -> entry.instance().path())
+                        .toList()));
     }
 
     /** A node that the device shows by now is not hidden, so its loss is drift again. */

@@ -127,7 +127,7 @@ public final class DriftWatch implements Controller {
 
     /** All that the backend has configured. */
     public DeviceConfiguration read(TargetSnapshot present) {
-        return DeviceConfiguration.of(present, backend);
+        return DeviceConfiguration.of(present, backend, context.connection().drift());
     }
 
     /** Tells an adapter which configuration is about to be imported. A device needs no notice. */
@@ -317,7 +317,7 @@ public final class DriftWatch implements Controller {
                 count,
                 unfit,
                 compared.leftovers(),
-                compared.additions().stream().limit(Drift.EDITS_MAX).toList());
+                compared.additions().stream().limit(Drift.EDITS_MAX).toList(), compared.unknown().stream().limit(Drift.EDITS_MAX).toList(), compared.orders());
         found = drift;
         known = true;
         if (!compared.unknown().isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.drift;
 
+import java.util.Map;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.JsonWriter;
@@ -39,7 +40,7 @@ final class ReportedDrift {
             }
         }
         boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
-        return new DriftCheck.Found(edits, unfit, Set.of(), List.of(), List.of(), hasLostMost, true);
+        return new DriftCheck.Found(edits, unfit, Set.of(), List.of(), List.of(), Map.of(), hasLostMost, true);
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {

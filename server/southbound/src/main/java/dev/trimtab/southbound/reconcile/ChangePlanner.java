@@ -125,9 +125,7 @@ final class ChangePlanner {
             return plan(change.with(Difference.reminder(term, intended, held.snapshots())));
         }
         // A NETCONF device is replaced by a comparison with what it shows.
-        List<Path> hidden = context.memory().within(Path.ROOT).stream()
-                .filter(fact -> fact.kind() == DeviceMemory.Kind.HIDDEN)
-                .map(DeviceMemory.Fact::path)
+        List<Path> hidden = context.memory().paths(DeviceMemory.Kind.HIDDEN).stream()
                 .filter(path -> Nodes.isKnown(intended.model(), path)
                         && Nodes.at(intended, path).isEmpty())
                 .toList();

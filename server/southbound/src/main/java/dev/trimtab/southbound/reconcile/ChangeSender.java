@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.reconcile;
 
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
@@ -75,7 +76,7 @@ final class ChangeSender {
             boolean hadHidden = plan.places().stream().anyMatch(context.memory()::hidesPartOf);
             Evidence evidence = readBack.after(intended, plan, before);
             state.evidence = evidence;
-            if (!evidence.differing().isEmpty() || !evidence.unknown().isEmpty() || hadHidden) {
+            if (evidence.status() == TargetResult.Status.DIFFERS || !evidence.unknown().isEmpty() || hadHidden) {
                 state.unverified = evidence.unknown().isEmpty()
                         ? BackendState.UNCOMPARED
                         : StateReport.notShown(evidence.unknown());

@@ -61,7 +61,7 @@ record Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> 
             }
         }
         if (!unknown.isEmpty()) {
-            parts.add(StateReport.notShown(unknown));
+            parts.add(StateReport.NOT_SHOWN + StateReport.listed(unknown));
         }
         return (status() == TargetResult.Status.DIFFERS ? TargetResult.NOT_AS_SENT : "") + String.join("; ", parts);
     }

@@ -107,12 +107,7 @@ final class ReadBack {
                 .orElse(null);
         List<Fact> outdated = plan.places().stream()
                 .flatMap(place -> memory.within(place).stream())
-                .filter(fact -> fact.kind() == Kind.ADDED
-                        ? !isInOurEntry(intended, fact.path())
-                        : present != null
-                                || !plan.isWhole()
-                                || Nodes.at(intended, fact.path()).isEmpty())
-                .toList();
+                .filter(fact -> isOutdated(fact, intended, plan, present != null)).toList();
         if (present == null) {
             memory.replace(outdated, List.of());
             return new Evidence(List.of(), List.of(), leftBehind);
@@ -120,14 +115,22 @@ final class ReadBack {
         Claims claims = context.claimsOn(intended);
         var comparison = new Comparison(intended, present, list -> SharedLeafLists.isShared(list, claims));
         plan.places().forEach(comparison::add);
-        kept(plan, present, comparison).forEach(path -> leftBehind.put(path, LeftBehind.KEPT));
         List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
+        kept(plan, present, comparison).forEach(path -> {
+            leftBehind.put(path, LeftBehind.KEPT);
+            if (hasOurValues(path, plan, comparison)) {
+                facts.add(Fact.of(Kind.KEPT, path, present.json(intended.model(), path).orElse(null)));
+            }
+        });
         List<Path> differing = new ArrayList<>();
         List<Path> unknown = new ArrayList<>();
         for (Edit.Put edit : comparison.differences()) {
             Path path = edit.path();
-            if (present.isUnreadable(path)) {
+            if (edit.before() == null && present.isUnreadable(path)) {
                 unknown.add(path);
+            } else if (isEarlierHash(plan, edit)) {
+                facts.add(Fact.of(Kind.STALE, path, edit.before() + edit.json()));
+                differing.add(path);
             } else if (isHash(intended, plan, edit)) {
                 facts.add(Fact.of(Kind.HASHED, path, edit.before()));
             } else if (edit.before() == null && !present.isUnfit(path)) {
@@ -139,6 +142,33 @@ final class ReadBack {
         }
         memory.replace(outdated, facts);
         return new Evidence(differing, unknown, leftBehind);
+    }
+
+    private static boolean isOutdated(Fact fact, TargetSnapshot intended, Plan plan, boolean isRead) {
+        boolean isConfigured = !Nodes.at(intended, fact.path()).isEmpty();
+        return switch (fact.kind()) {
+            case ADDED -> !isInOurEntry(intended, fact.path());
+            case KEPT -> isConfigured; // the drift check finds out when it has gone
+            case HASHED, HIDDEN, STALE -> isRead || !plan.isWhole() || !isConfigured;
+        };
+    }
+
+    private boolean isEarlierHash(Plan plan, Edit.Put edit) {
+        String shown = edit.before();
+        boolean isNew = plan.from().stream()
+                .flatMap(one -> Nodes.at(one, edit.path()).stream())
+                .noneMatch(old -> JsonWriter.text(old.instance().schema(), old.node()).equals(edit.json()));
+        return shown != null
+                && !HashedLeaves.isMask(shown)
+                && (isNew ? memory.knows(Kind.HASHED, edit.path(), shown) : memory.knows(Kind.STALE, edit.path(), shown + edit.json()));
+    }
+
+    /** A physical port comes back after each delete, but with nothing of ours that it could do without. */
+    private boolean hasOurValues(Path deleted, Plan plan, Comparison comparison) {
+        return memory.within(deleted).stream().anyMatch(fact -> fact.kind() == Kind.HASHED)
+                || plan.from().stream().anyMatch(old -> Nodes.at(old, deleted).stream()
+                        .flatMap(node -> comparison.leftovers(old, node))
+                        .anyMatch(left -> !left.instance().schema().mandatory()));
     }
 
     /** A device that still shows our earlier value has not hashed the new one. */

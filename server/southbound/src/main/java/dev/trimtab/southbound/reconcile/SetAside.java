@@ -262,7 +262,7 @@ public final class SetAside {
         }
         context.report()
                 .setAside(entries.values().stream()
-                        .map(entry -> entry.path() + ": " + entry.reason())
+                        .map(Entry::describe)
                         .toList());
         return taken;
     }

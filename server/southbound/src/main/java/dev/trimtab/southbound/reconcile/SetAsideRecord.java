@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.reconcile;
 
+import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -45,6 +46,15 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
      * @param transactions those that are refused for it, each with its revision
      */
     record Entry(RenderInput instance, String digest, Path path, String reason, Map<Long, Revision> transactions) {
+        /** For the target's state. The instance's name may be another enterprise's secret. */
+        String describe() {
+            return transactions.keySet().stream()
+                            .max(Comparator.naturalOrder())
+                            .map(index -> "transaction " + index)
+                            .orElse("a change at " + path)
+                    + ": " + reason;
+        }
+
         Entry withDigest(String next) {
             return new Entry(instance, next, path, reason, transactions);
         }
@@ -53,7 +63,7 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
     /**
      * The way from a revision to what the device got of it.
      *
-     * @param edits have no secrets, which an erasure could not reach here
+     * @param edits have no write-only secrets, which an erasure could not reach here
      * @param kept see {@link InstanceChanges.Without#kept}
      */
     record Overlay(Revision revision, List<Edit> edits, List<Claim> kept) {
@@ -64,7 +74,7 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
                     .stream()
                     .flatMap(edit -> Nodes.at(sent.configuration(), edit.path()).stream())
                     .flatMap(node -> SecretLeaves.in(node.instance(), node.node()).stream())
-                    .<Edit>map(secret -> new Edit.Delete(secret.instance().path(), ""))
+                    .filter(secret -> secret.instance().schema().hasWriteOnly()).<Edit>map(secret -> new Edit.Delete(secret.instance().path(), ""))
                     .toList();
             NormalizedNode open = Nodes.edited(sent.configuration(), secrets).root();
             return new Overlay(

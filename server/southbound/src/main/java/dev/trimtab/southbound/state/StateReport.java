@@ -137,9 +137,12 @@ public final class StateReport {
         }
     }
 
-    /** The reason for doubt about some nodes. */
+    /** The reason for doubt about some nodes. It has no keys, since the state is also for those who may not read them. */
     public static String notShown(List<Path> nodes) {
-        return NOT_SHOWN + listed(nodes);
+        return NOT_SHOWN + listed(nodes.stream()
+                .map(node -> new Path(node.elements().stream().map(element -> new PathElement(element.name())).toList()))
+                .distinct()
+                .toList());
     }
 
     /** The first few paths, for a message. */

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.target;
 
+import dev.trimtab.model.Path;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
@@ -18,7 +19,7 @@ public record DriftResource(BackendService backends, Changes changes) {
                         found.checked(),
                         TransactionJson.edits(found.edits()),
                         found.isCut(),
-                        found.additions().isEmpty() ? null : TransactionJson.edits(found.additions())))
+                        found.additions().isEmpty() ? null : TransactionJson.edits(found.additions()), found.unknown().isEmpty() ? null : found.unknown().stream().map(Path::toString).toList()))
                 .orElseGet(() -> new DriftDto(false, List.of()));
     }
 

@@ -10,6 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.util.function.Function;
+import java.util.Set;
+import dev.trimtab.core.target.catalog.TargetCatalog;
+import dev.trimtab.access.policy.PolicyAuthorizer;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
@@ -228,17 +233,31 @@ class TenantIsolationTest {
     }
 
     @Test
-    void recordHasNoSecret() throws InterruptedException {
+    void earlierSecretOfAnInstanceGoesWithItAlsoAfterARestart() throws InterruptedException {
         addTheDevice(false);
         result(lab.commit(ALICE, net("a", "{'vlan':10,'password':'the old one'}")));
-
         result(lab.commit(ALICE, net("a", "{'vlan':666,'password':'the new one'}")));
-
         assertThat(device().at("/uplink")).contains("the old one");
-        assertThat(lab.store.records("services/set-aside/"))
-                .singleElement()
-                .satisfies(record -> assertThat(new String(record.value(), StandardCharsets.UTF_8))
-                        .doesNotContain(" one"));
+        restart();
+
+        result(lab.commit(ALICE, delete("acme", "/net")));
+
+        assertThat(device().at("/uplink")).doesNotContain("one");
+    }
+
+    @Test
+    void statusNamesWhatIsSetAsideOnlyToThoseWhoReadAllOfTheDevice() throws InterruptedException {
+        lab.commit(put("system", "/system/roles/role[name=few]", "{'permission':[{'name':'p','target':['core'],'action':['read'],'allow':['/port']}]}"),
+                put("system", "/system/bindings/binding[name=few]", "{'role':'few','user':['greg'],'target':['core']}"));
+        addTheDevice(false);
+        var reads = new ReadService(lab.targets, PolicyAuthorizer.inProcess(lab.targets));
+        Function<Principal, String> status = reader -> reads.observed(reader, TargetCatalog.entry(CORE)).orElse("");
+
+        CommitResult refused = lab.commit(ALICE, net("a", "{'vlan':666}"));
+
+        await().until(() -> status.apply(ADMIN).contains("transaction " + refused.index() + ": not 666"));
+        assertThat(status.apply(new Principal("viewer", Set.of("operator@core"), "test"))).contains("set-aside");
+        assertThat(status.apply(GREG)).contains("partly-in-effect").doesNotContain("set-aside");
     }
 
     @ParameterizedTest

@@ -92,7 +92,7 @@ public final class DataNode {
         return keys().noneMatch(key -> key.isUnreadable);
     }
 
-    /** The nodes below a root that {@link #readable} leaves out, each with the reason. */
+    /** The nodes below a root that {@link #readable} leaves out, each with the reason. An entry with such a key may be any of its list. */
     public Map<Path, String> unreadable() {
         Map<Path, String> found = new LinkedHashMap<>();
         addUnreadable(() -> Path.ROOT, found);
@@ -101,7 +101,7 @@ public final class DataNode {
 
     private void addUnreadable(Supplier<Path> path, Map<Path, String> found) {
         if (isUnreadable || !hasReadableKeys()) {
-            found.put(path.get(), "the device sends a byte or a control character in it that XML does not allow");
+            found.put(isUnreadable ? path.get() : path.get().parent().child(element().name()), "the device sends a byte or a control character in it that XML does not allow");
         } else {
             children.values()
                     .forEach(group -> group.values()
