@@ -85,6 +85,9 @@ public final class FakeBackend implements Backend {
     volatile Habits habits = Habits.STANDARD;
     volatile boolean readsTimeOut;
 
+    /** An update with this text ends the session. */
+    public volatile @Nullable String fatalText;
+
     private volatile boolean concealed;
     private volatile boolean denies;
     private volatile boolean starting;
@@ -274,6 +277,13 @@ public final class FakeBackend implements Backend {
                                 change.replacements().stream().map(BackendChange.Replacement::json))
                         .anyMatch(json -> new String(json, StandardCharsets.UTF_8).contains(text))) {
             throw new BackendRefusedException("not " + text);
+        }
+        String fatal = fatalText;
+        if (fatal != null
+                && change.updates().stream()
+                        .anyMatch(one -> new String(one.json(), StandardCharsets.UTF_8).contains(fatal))) {
+            connect(session() + 1);
+            throw new BackendUnavailableException("the device has closed the connection", true);
         }
         if (delaysNext) {
             delaysNext = false;

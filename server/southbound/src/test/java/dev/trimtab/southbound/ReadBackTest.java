@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.trimtab.southbound.drift.DeviceConfiguration;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.TargetResult;
@@ -20,6 +19,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.drift.DeviceConfiguration;
 import dev.trimtab.southbound.drift.Drift;
 import java.time.Clock;
 import java.time.Duration;
@@ -56,6 +56,7 @@ class ReadBackTest {
               leaf password { type string; mandatory true; n:openconfig-hashed-value; }
               leaf uid { type uint16; }
               leaf shell { type string; }
+              leaf password-hashed { type string; }
               leaf enabled { type boolean; default true; }
             }
           }
@@ -182,7 +183,8 @@ class ReadBackTest {
 
     @ParameterizedTest
     @CsvSource({"#1,DIFFERS", "********,APPLIED"})
-    void newPasswordWithTheEarlierHashDiffersAlsoAfterACorrection(String shown, Status expected) throws InterruptedException {
+    void newPasswordWithTheEarlierHashDiffersAlsoAfterACorrection(String shown, Status expected)
+            throws InterruptedException {
         add("'drift':'report'");
         device().habit = self -> self.configure(ANN + "/password", "\"" + shown + "\"");
         outcome(user("ann"));
@@ -192,6 +194,52 @@ class ReadBackTest {
         southbound.correct(ROUTER);
         outcome(update("/login/banner", "'after the correction'"));
         assertThat(compare().edits()).hasSize(expected == Status.DIFFERS ? 1 : 0);
+    }
+
+    @Test
+    void answerFromACacheIsReadAgain() throws InterruptedException {
+        add("'drift':'report'");
+        outcome(update("/login/banner", "'old'"));
+        device().habits = new Backend.Habits(_ -> true, _ -> false, Duration.ofMillis(1));
+        device().habit = self -> {
+            self.configure("/login/banner", "\"old\"");
+            self.duringNextRead.set(() -> self.configure("/login/banner", "\"new\""));
+        };
+
+        assertThat(outcome(update("/login/banner", "'new'")).status()).isEqualTo(Status.APPLIED);
+    }
+
+    @Test
+    void whatDiffersRightAfterAChangeIsNotAdoptedAtOnce() throws InterruptedException {
+        add("'drift':'adopt'");
+        device().insist("/login/banner", "\"outdated\"");
+        outcome(update("/login/banner", "'ours'"));
+
+        assertThat(compare().edits()).hasSize(1);
+
+        assertThat(server.json(ROUTER, "/login/banner", Content.CONFIG)).contains("ours");
+    }
+
+    @Test
+    void hashBesideAPasswordThatIsNeverShownIsWrittenOnceAndGoesWithTheEntry() throws InterruptedException {
+        add("'drift':'correct'");
+        device().hidden.add(ANN + "/password");
+        device().habit = self -> {
+            if (self.at(ANN + "/password").contains("plain")) {
+                self.configure(
+                        ANN, "{\"password\":\"taken\",\"password-hashed\":\"#" + hashes.incrementAndGet() + "\"}");
+            }
+        };
+        outcome(user("ann"));
+        outcome(update(ANN + "/password", "'plain again'"));
+        restart();
+        outcome(update("/login/banner", "'after the resync'"));
+        assertThat(hashes).hasValue(2);
+        assertThat(compare().additions()).isEmpty();
+
+        outcome(delete(ANN));
+
+        assertThat(device().at(ANN)).isEmpty();
     }
 
     @Test
@@ -216,7 +264,8 @@ class ReadBackTest {
 
         southbound.compare(ROUTER);
 
-        await().atMost(LONG).until(() -> server.json(ROUTER, "/acl", Content.CONFIG).contains("last"));
+        await().atMost(LONG)
+                .until(() -> server.json(ROUTER, "/acl", Content.CONFIG).contains("last"));
         outcome(update("/login/banner", "'after the adoption'"));
         assertThat(device().at("/acl/rule")).isEqualTo(before);
         assertThat(compare().edits()).isEmpty();
@@ -320,7 +369,7 @@ class ReadBackTest {
     void onlyAMarkedLeafMayHaveAnotherForm(String marker, Status expected) throws InterruptedException {
         add(marker.equals("setting") ? "'drift':'report','hashed-path':['/login/key']" : "'drift':'report'");
         device().habits = new Backend.Habits(
-                _ -> true, leaf -> marker.equals("profile") && leaf.name().equals("key"));
+                _ -> true, leaf -> marker.equals("profile") && leaf.name().equals("key"), Duration.ZERO);
         hashes("/login/key");
 
         assertThat(outcome(update("/login/key", "'plain'")).status()).isEqualTo(expected);
@@ -373,7 +422,8 @@ class ReadBackTest {
         if (readsBack) {
             assertThat(written.message()).contains("does not show", ANN);
             assertThat(compare().edits()).isEmpty();
-            assertThat(compare().unknown()).containsExactly(Path.parse(ANN)); awaitState("not-verified", "cannot read: /login/user\"");
+            assertThat(compare().unknown()).containsExactly(Path.parse(ANN));
+            awaitState("not-verified", "cannot read: /login/user\"");
         }
 
         TargetResult deleted = outcome(delete(ANN));
@@ -396,7 +446,7 @@ class ReadBackTest {
     @Test
     void hiddenLeafThatTheProfileCannotRemoveIsLeftBehind() throws InterruptedException {
         add("'drift':'report'");
-        device().habits = new Backend.Habits(_ -> false, _ -> false);
+        device().habits = new Backend.Habits(_ -> false, _ -> false, Duration.ZERO);
         device().hidden.add("/login/key");
         outcome(update("/login/key", "'k'"));
 

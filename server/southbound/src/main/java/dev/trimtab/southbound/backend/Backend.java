@@ -7,6 +7,7 @@ import dev.trimtab.engine.schema.SchemaAction;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -109,9 +110,10 @@ public interface Backend extends AutoCloseable {
      *
      * @param removesUnseen whether a delete removes such a node if the device does not show it
      * @param hashes whether the device stores the value of a leaf in another form, although the model does not say so
+     * @param lag how long after a change a read may still show what was there before
      */
-    record Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes) {
-        public static final Habits STANDARD = new Habits(_ -> true, _ -> false);
+    record Habits(Predicate<SchemaNode> removesUnseen, Predicate<SchemaNode> hashes, Duration lag) {
+        public static final Habits STANDARD = new Habits(_ -> true, _ -> false, Duration.ZERO);
     }
 
     /** The habits in this session. Does not block. */

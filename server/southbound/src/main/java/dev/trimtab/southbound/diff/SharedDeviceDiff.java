@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
@@ -72,7 +71,10 @@ public final class SharedDeviceDiff {
         this.intended = leafLists.addTo(intended, basis, places);
         this.unwritten = hasHeld ? this.intended : Nodes.edited(this.intended, hashed(basis.memory()));
         this.cleared = prior.unwanted();
-        if (!hasHeld) { unwanted.addAll(unwanted(basis)); unwanted.addAll(kept(basis.memory())); }
+        if (!hasHeld) {
+            unwanted.addAll(unwanted(basis));
+            unwanted.addAll(kept(basis.memory()));
+        }
         cleared.stream().filter(path -> Nodes.at(intended, path).isEmpty()).forEach(unwanted::add);
         this.hasHeld = hasHeld;
         this.deletes = new OwnDeletes(device, basis, held, this.intended, leafLists, prior.released());
@@ -127,14 +129,32 @@ public final class SharedDeviceDiff {
         try {
             PresentTree present = device.all(ours(), intended);
             return leaves.stream()
-                    .map(Match::instance)
-                    .flatMap(at -> present.tree().readNode(at.id()).stream()
-                            .<Edit>map(hash -> new Edit.Delete(at.path(), JsonWriter.text(at.schema(), hash))))
-                    .filter(shown -> memory.knows(DeviceMemory.Kind.HASHED, shown.path(), shown.before()))
+                    .map(leaf -> leaf.instance().path())
+                    .filter(leaf -> hasItsHash(leaf, memory, present))
+                    .<Edit>map(leaf -> new Edit.Delete(leaf, ""))
                     .toList();
         } catch (BackendRefusedException _) {
             return List.of();
         }
+    }
+
+    /** A password that is never shown may have its hash in a leaf beside it. */
+    private boolean hasItsHash(Path leaf, DeviceMemory memory, PresentTree present) {
+        Optional<String> shown = present.json(intended.model(), leaf);
+        List<Path> beside = memory.within(leaf.parent()).stream()
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.ADDED
+                        && fact.path().elements().getLast().name().matches(".*(hash|crypt).*"))
+                .map(DeviceMemory.Fact::path)
+                .toList();
+        return memory.knows(DeviceMemory.Kind.HASHED, leaf, shown.orElse(null))
+                && (shown.isPresent()
+                        || (!beside.isEmpty()
+                                && beside.stream()
+                                        .allMatch(hash -> memory.knows(
+                                                DeviceMemory.Kind.ADDED,
+                                                hash,
+                                                present.json(intended.model(), hash)
+                                                        .orElse(null)))));
     }
 
     /** What others have added at strict paths. A leaf-list loses their values by being written. */
@@ -159,7 +179,9 @@ public final class SharedDeviceDiff {
 
     private List<Path> kept(DeviceMemory memory) throws BackendUnavailableException {
         try {
-            return KeptNodes.of(memory, device, intended).stream().map(Edit::path).toList();
+            return KeptNodes.of(memory, device, intended).stream()
+                    .map(Edit::path)
+                    .toList();
         } catch (BackendRefusedException _) {
             return List.of();
         }

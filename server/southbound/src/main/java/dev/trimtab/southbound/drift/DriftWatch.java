@@ -42,6 +42,9 @@ public final class DriftWatch implements Controller {
     private static final String FAILED = "the comparison failed; the server's log has the cause";
     /** The delay of a drift check while the backend is being changed. */
     private static final Duration SOON = Duration.ofSeconds(2);
+
+    private static final Duration RECHECK = Duration.ofSeconds(10);
+
     /** How long somebody who asks waits for the answer. Routers take many seconds to tell what they have. */
     private static final Duration PATIENCE = Duration.ofSeconds(25);
 
@@ -317,7 +320,9 @@ public final class DriftWatch implements Controller {
                 count,
                 unfit,
                 compared.leftovers(),
-                compared.additions().stream().limit(Drift.EDITS_MAX).toList(), compared.unknown().stream().limit(Drift.EDITS_MAX).toList(), compared.orders());
+                compared.additions().stream().limit(Drift.EDITS_MAX).toList(),
+                compared.unknown().stream().limit(Drift.EDITS_MAX).toList(),
+                compared.orders());
         found = drift;
         known = true;
         if (!compared.unknown().isEmpty()) {
@@ -338,6 +343,9 @@ public final class DriftWatch implements Controller {
                 }
             }
             case ADOPT -> {
+                if (context.report().hasJustDiffered()) {
+                    return RECHECK; // adopting an outdated answer would undo the change
+                }
                 if (compared.hasLostMost()) {
                     context.report()
                             .problem(

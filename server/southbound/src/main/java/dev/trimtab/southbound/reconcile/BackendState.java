@@ -26,6 +26,9 @@ final class BackendState {
     @Nullable
     Evidence evidence;
 
+    /** Whether this round has come as far as writing to a device. */
+    boolean isSendingToDevice;
+
     /** The evidence of the parts of a revision that the device has confirmed so far; null unless its result is still to be recorded. */
     @Nullable
     Evidence ofParts;

@@ -55,9 +55,10 @@ final class ChangeSender {
             BackendChange change,
             List<Backlog.Step> steps,
             @Nullable TimedCommit commit)
-            throws BackendRefusedException, BackendUnavailableException {
+            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
         context.results().requireLeadership(); // a deposed leader counts no attempt
         ReadBack.Before before = planner.isAdapter() ? null : readBack.before(intended, plan);
+        state.isSendingToDevice = before != null;
         ApplyObserver.Attempt attempt = context.observer()
                 .begin(
                         context.id(),
@@ -76,7 +77,12 @@ final class ChangeSender {
             boolean hadHidden = plan.places().stream().anyMatch(context.memory()::hidesPartOf);
             Evidence evidence = readBack.after(intended, plan, before);
             state.evidence = evidence;
-            if (evidence.status() == TargetResult.Status.DIFFERS || !evidence.unknown().isEmpty() || hadHidden) {
+            if (evidence.status() == TargetResult.Status.DIFFERS) {
+                context.report().differed();
+            }
+            if (evidence.status() == TargetResult.Status.DIFFERS
+                    || !evidence.unknown().isEmpty()
+                    || hadHidden) {
                 state.unverified = evidence.unknown().isEmpty()
                         ? BackendState.UNCOMPARED
                         : StateReport.notShown(evidence.unknown());

@@ -1,12 +1,15 @@
 package dev.trimtab.southbound.reconcile;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
@@ -26,6 +29,7 @@ import dev.trimtab.southbound.diff.PresentTree;
 import dev.trimtab.southbound.diff.SharedLeafLists;
 import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.reconcile.ChangePlanner.Plan;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,7 +60,7 @@ final class ReadBack {
     /**
      * What a device had before a change.
      *
-     * @param places at which the change may create entries
+     * @param places at which the device may add something
      */
     record Before(List<Path> places, Optional<PresentTree> present) {}
 
@@ -71,18 +75,35 @@ final class ReadBack {
         this.memory = context.memory();
     }
 
-    /** Reads only if the change may create an entry. Only in one that was not there is everything else the device's own. */
+    /** Reads only where the change creates an entry or sets a password. What is new there afterwards is the device's own. */
     Before before(TargetSnapshot intended, Plan plan) {
         List<Path> places = plan.from().isEmpty()
                         || (plan.isWhole() && !memory.within(Path.ROOT).isEmpty())
                 ? plan.places()
                 : plan.places().stream()
-                        .flatMap(place -> StaleNodes.of(intended, plan.from().getFirst(), place).stream())
-                        .filter(node -> hasEntity(intended, node))
-                        .map(node -> node.instance().path())
+                        .flatMap(place -> fillable(intended, plan, place))
+                        .distinct()
                         .toList();
+        // gNMI fails a Get of several paths if one does not exist.
+        List<Path> asked = places.size() > 1 && !backend.readsExactly()
+                ? places.stream()
+                        .map(place -> place.isRoot() ? place : place.parent())
+                        .distinct()
+                        .toList()
+                : places;
         return new Before(
-                places, places.isEmpty() ? Optional.empty() : read(() -> tree(plan.reads(), places, intended, plan)));
+                places, places.isEmpty() ? Optional.empty() : read(() -> tree(plan.reads(), asked, intended, plan)));
+    }
+
+    /** OpenConfig's devices take {@code password}, and show {@code password-hashed} beside it. */
+    private Stream<Path> fillable(TargetSnapshot intended, Plan plan, Path place) {
+        return Stream.concat(
+                StaleNodes.of(intended, plan.from().getFirst(), place).stream()
+                        .filter(node -> hasEntity(intended, node))
+                        .map(node -> node.instance().path()),
+                Nodes.at(intended, place).stream()
+                        .filter(node -> hashed().contains(node.instance()))
+                        .map(_ -> place.parent()));
     }
 
     private static boolean hasEntity(TargetSnapshot intended, Match node) {
@@ -92,7 +113,39 @@ final class ReadBack {
                         && Nodes.below(intended, at).stream().anyMatch(child -> hasEntity(intended, child)));
     }
 
-    Evidence after(TargetSnapshot intended, Plan plan, Before before) throws BackendUnavailableException {
+    /** What a device shows of a change, and what follows from that. */
+    private record Reading(Evidence evidence, List<Fact> facts) {}
+
+    Evidence after(TargetSnapshot intended, Plan plan, Before before)
+            throws BackendUnavailableException, InterruptedException {
+        Optional<Reading> reading = compare(intended, plan, before);
+        Duration lag = backend.habits().lag();
+        if (!lag.isZero() && reading.filter(this::isSurprising).isPresent()) {
+            Thread.sleep(lag);
+            reading = compare(intended, plan, before);
+        }
+        boolean isRead = reading.isPresent();
+        Evidence evidence = new Evidence(List.of(), List.of(), unremoved(intended, plan))
+                .and(reading.map(Reading::evidence).orElse(Evidence.NONE));
+        memory.replace(
+                plan.places().stream()
+                        .flatMap(place -> memory.within(place).stream())
+                        .filter(fact -> isOutdated(fact, intended, plan, isRead))
+                        .toList(),
+                reading.map(Reading::facts).orElse(List.of()));
+        return evidence;
+    }
+
+    /** Whether the device may only have shown what it had before. */
+    private boolean isSurprising(Reading reading) {
+        return reading.evidence().status() == TargetResult.Status.DIFFERS
+                || reading.facts().stream()
+                        .anyMatch(fact -> fact.kind() != Kind.ADDED
+                                && !memory.within(fact.path()).contains(fact));
+    }
+
+    /** The nodes that the plan leaves, and the hidden ones that a delete does not reach. */
+    private Map<Path, LeftBehind> unremoved(TargetSnapshot intended, Plan plan) {
         Map<Path, LeftBehind> leftBehind = new LinkedHashMap<>(plan.leftBehind());
         plan.removed().stream()
                 .filter(path -> memory.hides(path) || memory.knows(Kind.HASHED, path, null))
@@ -103,23 +156,29 @@ final class ReadBack {
                         .filter(backend.habits().removesUnseen())
                         .isEmpty())
                 .forEach(path -> leftBehind.put(path, LeftBehind.NOT_SHOWN));
-        PresentTree present = read(() -> tree(new DeviceReads(backend), plan.places(), intended, plan))
+        return leftBehind;
+    }
+
+    /** Empty if the device cannot be read. */
+    private Optional<Reading> compare(TargetSnapshot intended, Plan plan, Before before)
+            throws BackendUnavailableException {
+        List<Path> places =
+                Stream.concat(plan.places().stream(), before.places().stream()).toList();
+        PresentTree present = read(() -> tree(new DeviceReads(backend), places, intended, plan))
                 .orElse(null);
-        List<Fact> outdated = plan.places().stream()
-                .flatMap(place -> memory.within(place).stream())
-                .filter(fact -> isOutdated(fact, intended, plan, present != null)).toList();
         if (present == null) {
-            memory.replace(outdated, List.of());
-            return new Evidence(List.of(), List.of(), leftBehind);
+            return Optional.empty();
         }
         Claims claims = context.claimsOn(intended);
         var comparison = new Comparison(intended, present, list -> SharedLeafLists.isShared(list, claims));
         plan.places().forEach(comparison::add);
         List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
+        Map<Path, LeftBehind> kept = new LinkedHashMap<>();
         kept(plan, present, comparison).forEach(path -> {
-            leftBehind.put(path, LeftBehind.KEPT);
+            kept.put(path, LeftBehind.KEPT);
             if (hasOurValues(path, plan, comparison)) {
-                facts.add(Fact.of(Kind.KEPT, path, present.json(intended.model(), path).orElse(null)));
+                facts.add(Fact.of(
+                        Kind.KEPT, path, present.json(intended.model(), path).orElse(null)));
             }
         });
         List<Path> differing = new ArrayList<>();
@@ -140,8 +199,11 @@ final class ReadBack {
                 differing.add(path);
             }
         }
-        memory.replace(outdated, facts);
-        return new Evidence(differing, unknown, leftBehind);
+        return Optional.of(new Reading(new Evidence(differing, unknown, kept), facts));
+    }
+
+    private HashedLeaves hashed() {
+        return new HashedLeaves(backend.habits(), context.connection().drift());
     }
 
     private static boolean isOutdated(Fact fact, TargetSnapshot intended, Plan plan, boolean isRead) {
@@ -157,24 +219,27 @@ final class ReadBack {
         String shown = edit.before();
         boolean isNew = plan.from().stream()
                 .flatMap(one -> Nodes.at(one, edit.path()).stream())
-                .noneMatch(old -> JsonWriter.text(old.instance().schema(), old.node()).equals(edit.json()));
+                .noneMatch(old ->
+                        JsonWriter.text(old.instance().schema(), old.node()).equals(edit.json()));
         return shown != null
                 && !HashedLeaves.isMask(shown)
-                && (isNew ? memory.knows(Kind.HASHED, edit.path(), shown) : memory.knows(Kind.STALE, edit.path(), shown + edit.json()));
+                && (isNew
+                        ? memory.knows(Kind.HASHED, edit.path(), shown)
+                        : memory.knows(Kind.STALE, edit.path(), shown + edit.json()));
     }
 
     /** A physical port comes back after each delete, but with nothing of ours that it could do without. */
     private boolean hasOurValues(Path deleted, Plan plan, Comparison comparison) {
         return memory.within(deleted).stream().anyMatch(fact -> fact.kind() == Kind.HASHED)
-                || plan.from().stream().anyMatch(old -> Nodes.at(old, deleted).stream()
-                        .flatMap(node -> comparison.leftovers(old, node))
-                        .anyMatch(left -> !left.instance().schema().mandatory()));
+                || plan.from().stream()
+                        .anyMatch(old -> Nodes.at(old, deleted).stream()
+                                .flatMap(node -> comparison.leftovers(old, node))
+                                .anyMatch(left -> !left.instance().schema().mandatory()));
     }
 
     /** A device that still shows our earlier value has not hashed the new one. */
     private boolean isHash(TargetSnapshot intended, Plan plan, Edit.Put edit) {
-        return new HashedLeaves(backend.habits(), context.connection().drift())
-                        .contains(PathResolver.logged(intended.model(), edit.path()))
+        return hashed().contains(PathResolver.logged(intended.model(), edit.path()))
                 && plan.from().stream()
                         .flatMap(one -> Nodes.at(one, edit.path()).stream())
                         .noneMatch(old -> JsonWriter.text(old.instance().schema(), old.node())
@@ -194,7 +259,7 @@ final class ReadBack {
                                                 .isPresent())));
     }
 
-    /** What the device shows in the entries that it did not have before, also nodes that the model does not know. */
+    /** What the device shows in the entries that it did not have before, also nodes that the model does not know, and the leaves that it changed in others. */
     private List<Fact> added(TargetSnapshot intended, Plan plan, Before before, PresentTree present) {
         PresentTree earlier = before.present().orElse(null);
         if (earlier == null) {
@@ -212,10 +277,19 @@ final class ReadBack {
                                 .map(node -> Fact.of(Kind.ADDED, node.path(), node.value())))
                 .filter(fact -> Nodes.entityAround(intended.model(), fact.path())
                         .filter(entry -> intended.read(entry.id()).isPresent()
-                                && !earlier.configures(entry, backend.readsExactly())
+                                && (!earlier.configures(entry, backend.readsExactly())
+                                        || isChangedLeaf(intended.model(), fact.path(), earlier, present))
                                 && !earlier.isUnreadable(entry.path()))
                         .isPresent())
                 .toList();
+    }
+
+    private static boolean isChangedLeaf(LoadedModel model, Path node, PresentTree earlier, PresentTree present) {
+        return model.root()
+                        .descendant(node)
+                        .filter(schema -> schema.kind() == SchemaNode.Kind.LEAF)
+                        .isPresent()
+                && !earlier.json(model, node).equals(present.json(model, node));
     }
 
     private static boolean isInOurEntry(TargetSnapshot intended, Path node) {

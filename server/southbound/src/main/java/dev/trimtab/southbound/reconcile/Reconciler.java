@@ -134,13 +134,13 @@ public final class Reconciler implements Runnable {
             if (!context.correctsDrift()) {
                 state.unverified = "the backend has not been compared since it was connected";
             }
-            setAside.retry();
+            setAside.retry(false);
             adapterResults.lostTrack();
             report.connected();
         }
         Instant now = context.clock().instant();
         if (setAside.nextRetry().filter(now::isAfter).isPresent()) {
-            setAside.retry();
+            setAside.retry(false);
         }
         long wait = reconcile(intended, now);
         if (wait == 0 && gate.isDeferring()) {
@@ -159,7 +159,7 @@ public final class Reconciler implements Runnable {
         }
         Backlog.Waiting waiting = backlog.waiting();
         if (waiting.whole()) {
-            setAside.retry();
+            setAside.retry(true);
         }
         TargetSnapshot from = state.applied;
         if (from == null
@@ -224,11 +224,24 @@ public final class Reconciler implements Runnable {
         return CONFIRMATION_POLL.toMillis();
     }
 
+    /** Whether the device has all but what is set aside, and only that is tried again. */
+    private boolean isRetry(TargetSnapshot next, Backlog.Waiting waiting) {
+        TargetSnapshot applied = state.applied;
+        return setAside.hasWork()
+                && state.ofParts == null
+                && !waiting.whole()
+                && applied != null
+                && applied.revision().equals(next.revision());
+    }
+
     /** @param followsSteps whether the waiting steps name every path at which the backend differs */
     private long send(TargetSnapshot newest, Backlog.Waiting all, boolean followsSteps, Instant now)
             throws InterruptedException {
-        report.pending();
+        if (!isRetry(newest, all)) {
+            report.pending();
+        }
         state.evidence = null;
+        state.isSendingToDevice = false;
         try {
             adapter.beforeSet();
         } catch (BackendUnavailableException e) {
@@ -282,6 +295,7 @@ public final class Reconciler implements Runnable {
         } catch (BackendRefusedException e) {
             return refusedOrSetAside(intended, waiting, e);
         } catch (BackendUnavailableException e) {
+            noteUnanswered(intended, waiting, e);
             return unavailable(e);
         }
         if (!context.lateSets().due(now).isEmpty()) {
@@ -312,6 +326,7 @@ public final class Reconciler implements Runnable {
         evidence = state.ofParts == null ? evidence : state.ofParts.and(evidence);
         state.ofParts = setAside.isSearching() ? evidence : null;
         if (state.ofParts != null) {
+            recorder.arrived(intended, setAside.settled(intended, steps), evidence);
             backlog.resent();
             backlog.signal();
             return;
@@ -341,12 +356,26 @@ public final class Reconciler implements Runnable {
     }
 
     /** The refusal of a confirmed commit stands as a whole, and so does an adapter's: it tells by itself what has arrived. */
+    private boolean maySetAside(TargetSnapshot intended) throws BackendUnavailableException {
+        return !planner.isAdapter() && TimedCommit.deadline(context, intended).isEmpty();
+    }
+
+    private void noteUnanswered(TargetSnapshot intended, Backlog.Waiting waiting, BackendUnavailableException failure) {
+        try {
+            if (failure.isUnanswered()
+                    && state.isSendingToDevice
+                    && TimedCommit.deadline(context, intended).isEmpty()) {
+                setAside.unanswered(intended, waiting.steps(), reason(failure));
+            }
+        } catch (BackendUnavailableException _) {
+            // The change is sent again as it is.
+        }
+    }
+
     private long refusedOrSetAside(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)
             throws InterruptedException {
         try {
-            if (!planner.isAdapter()
-                    && TimedCommit.deadline(context, intended).isEmpty()
-                    && setAside.refused(intended, waiting.steps(), reason(refusal))) {
+            if (maySetAside(intended) && setAside.refused(intended, waiting.steps(), reason(refusal))) {
                 context.held().refused();
                 backlog.signal();
                 return 0;

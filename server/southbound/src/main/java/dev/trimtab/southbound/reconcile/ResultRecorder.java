@@ -62,6 +62,18 @@ final class ResultRecorder {
         }
     }
 
+    /** Records the results of single transactions, whatever becomes of the others. */
+    void arrived(TargetSnapshot sent, List<Backlog.Step> steps, Evidence evidence) throws InterruptedException {
+        List<Revision> carried = steps.isEmpty() ? List.of() : backlog.carriedBy(sent.revision());
+        for (Backlog.Step step : steps) {
+            if (carried.contains(step.revision())) {
+                Evidence own = evidence.about(step.touched());
+                add(result(step.transaction(), step.revision(), own.status(), own.remark())
+                        .isolated());
+            }
+        }
+    }
+
     /** A device has taken changes that it had refused. */
     void taken(List<SetAsideRecord.Entry> entries, Evidence evidence) throws InterruptedException {
         context.results()
@@ -89,15 +101,13 @@ final class ResultRecorder {
                 deliveries.accepted(intended, steps, carried, adapterResults);
             }
         } else if (!plan.change().isEmpty() || !isRepeated) {
-            for (Backlog.Step step : steps) {
-                if (step.revision().compareTo(intended.revision()) < 0 && carried.contains(step.revision())) {
-                    Evidence own = evidence.about(step.touched());
-                    if (!own.remark().isEmpty()) {
-                        add(result(step.transaction(), step.revision(), own.status(), own.remark())
-                                .isolated());
-                    }
-                }
-            }
+            arrived(
+                    intended,
+                    steps.stream()
+                            .filter(step -> step.revision().compareTo(intended.revision()) < 0
+                                    && !evidence.about(step.touched()).remark().isEmpty())
+                            .toList(),
+                    evidence);
             applied(intended, steps, evidence);
             log.atInfo()
                     .addKeyValue("target", context.id())

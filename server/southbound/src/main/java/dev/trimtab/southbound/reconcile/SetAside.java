@@ -44,6 +44,9 @@ public final class SetAside {
     /** After this many refusals in one search, a group of instances is set aside as a whole. */
     private static final int REFUSALS_MAX = 32;
 
+    /** A change that gets no answer this often counts as refused. */
+    private static final int LOSSES_MAX = 3;
+
     private final BackendContext context;
     private final ResultStore store;
     private final Table<SetAsideRecord> table;
@@ -60,6 +63,7 @@ public final class SetAside {
     private List<Claim> restored = List.of();
 
     private int refusals;
+    private int losses;
 
     /** Of the change that is being sent. A revision that the device has confirmed keeps its earlier one until it confirms this. */
     private @Nullable Overlay sending;
@@ -107,10 +111,11 @@ public final class SetAside {
     }
 
     /** Tries each refused change once more, when the device has all others. */
-    void retry() {
+    void retry(boolean isRequested) {
         nextRetry = Instant.MAX;
-        entries.keySet().stream()
-                .map(List::of)
+        entries.values().stream()
+                .filter(entry -> isRequested || !entry.endsSessions())
+                .map(entry -> List.of(entry.instance()))
                 .filter(group -> !untried.contains(group))
                 .forEach(untried::add);
     }
@@ -197,6 +202,20 @@ public final class SetAside {
      * @return whether instances may be the cause, so that something else is to be sent at once
      */
     boolean refused(TargetSnapshot sent, List<Backlog.Step> steps, String reason) throws BackendUnavailableException {
+        return failed(sent, steps, reason, false);
+    }
+
+    /** The device gave no answer to what {@link #next} gave. Some devices end the session, or crash, at a value. */
+    void unanswered(TargetSnapshot sent, List<Backlog.Step> steps, String reason) throws BackendUnavailableException {
+        boolean isRetry = !trying.isEmpty() && entries.keySet().containsAll(trying);
+        if (++losses >= LOSSES_MAX || isRetry) {
+            losses = 0;
+            failed(sent, steps, "the device gives no answer to it (" + reason + ")", true);
+        }
+    }
+
+    private boolean failed(TargetSnapshot sent, List<Backlog.Step> steps, String reason, boolean isLost)
+            throws BackendUnavailableException {
         TargetSnapshot intended = context.held().original(sent);
         InstanceChanges changes = changes(intended).orElse(null);
         if (changes == null || changes.instances().isEmpty()) {
@@ -234,8 +253,15 @@ public final class SetAside {
                             instance,
                             changes.digest(instance),
                             paths.getFirst(),
-                            reason,
-                            earlier == null ? causes.of(instance, paths) : earlier.transactions()));
+                            suspects.size() > 1
+                                    ? "it was refused with " + (suspects.size() - 1)
+                                            + " other instances, and is yet to be tried alone"
+                                    : reason,
+                            earlier == null ? causes.of(instance, paths) : earlier.transactions(),
+                            isLost));
+            if (suspects.size() > 1 && !isLost) {
+                untried.add(List.of(instance));
+            }
         }
         isUnfinished = true;
         nextRetry = context.clock().instant().plus(context.connection().drift().interval());
@@ -245,6 +271,7 @@ public final class SetAside {
     /** The device has confirmed what {@link #next} gave. Returns the entries that it has taken after all. */
     List<Entry> confirmed(TargetSnapshot sent) {
         boolean wasActive = isActive();
+        losses = trying.isEmpty() && !untried.isEmpty() ? losses : 0;
         restored = List.of();
         isUnfinished = false;
         untried.remove(trying);
@@ -260,10 +287,7 @@ public final class SetAside {
         } catch (BackendRefusedException | BackendUnavailableException _) {
             // The next change writes the record again.
         }
-        context.report()
-                .setAside(entries.values().stream()
-                        .map(Entry::describe)
-                        .toList());
+        context.report().setAside(entries.values().stream().map(Entry::describe).toList());
         return taken;
     }
 
@@ -274,6 +298,24 @@ public final class SetAside {
                 entries.keySet().retainAll(changes.instances());
                 entries.replaceAll((instance, entry) -> entry.withDigest(changes.digest(instance)));
             });
+        }
+    }
+
+    /** The waiting changes that have no part in the search, and that the device has by now. */
+    List<Backlog.Step> settled(TargetSnapshot sent, List<Backlog.Step> steps) {
+        TargetSnapshot intended = context.held().original(sent);
+        try {
+            InstanceChanges changes = changes(intended).orElseThrow();
+            var causes = new InstanceTransactions(context, intended, steps);
+            Set<Long> open = changes.instances().stream()
+                    .flatMap(instance -> causes.of(instance, changes.paths(instance)).keySet().stream())
+                    .collect(Collectors.toSet());
+            return steps.stream()
+                    .filter(step ->
+                            step.revision().compareTo(sent.revision()) <= 0 && !open.contains(step.transaction()))
+                    .toList();
+        } catch (BackendUnavailableException _) {
+            return List.of();
         }
     }
 

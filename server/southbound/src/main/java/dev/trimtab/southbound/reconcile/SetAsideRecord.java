@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.reconcile;
 
-import java.util.Comparator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,6 +20,7 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.diff.InstanceChanges;
 import dev.trimtab.southbound.diff.Nodes;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,8 +44,15 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
      *
      * @param digest of what it wanted then
      * @param transactions those that are refused for it, each with its revision
+     * @param endsSessions whether the device gave no answer to it, so that only a person has it tried again
      */
-    record Entry(RenderInput instance, String digest, Path path, String reason, Map<Long, Revision> transactions) {
+    record Entry(
+            RenderInput instance,
+            String digest,
+            Path path,
+            String reason,
+            Map<Long, Revision> transactions,
+            boolean endsSessions) {
         /** For the target's state. The instance's name may be another enterprise's secret. */
         String describe() {
             return transactions.keySet().stream()
@@ -56,7 +63,7 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
         }
 
         Entry withDigest(String next) {
-            return new Entry(instance, next, path, reason, transactions);
+            return new Entry(instance, next, path, reason, transactions, endsSessions);
         }
     }
 
@@ -74,7 +81,8 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
                     .stream()
                     .flatMap(edit -> Nodes.at(sent.configuration(), edit.path()).stream())
                     .flatMap(node -> SecretLeaves.in(node.instance(), node.node()).stream())
-                    .filter(secret -> secret.instance().schema().hasWriteOnly()).<Edit>map(secret -> new Edit.Delete(secret.instance().path(), ""))
+                    .filter(secret -> secret.instance().schema().hasWriteOnly())
+                    .<Edit>map(secret -> new Edit.Delete(secret.instance().path(), ""))
                     .toList();
             NormalizedNode open = Nodes.edited(sent.configuration(), secrets).root();
             return new Overlay(
@@ -122,7 +130,8 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
                             entry.instance(), json.withArrayProperty("entries").addObject())
                     .put("digest", entry.digest())
                     .put("path", entry.path().toString())
-                    .put("reason", entry.reason());
+                    .put("reason", entry.reason())
+                    .put("ends-sessions", entry.endsSessions());
             new TreeMap<>(entry.transactions())
                     .forEach((index, revision) ->
                             one.withObjectProperty("transactions").put(index.toString(), revision.value()));
@@ -169,7 +178,8 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
                         .propertyStream()
                         .collect(Collectors.toMap(
                                 one -> Long.valueOf(one.getKey()),
-                                one -> new Revision(one.getValue().asLong()))));
+                                one -> new Revision(one.getValue().asLong()))),
+                json.path("ends-sessions").asBoolean());
     }
 
     private static Overlay overlay(JsonNode json) {

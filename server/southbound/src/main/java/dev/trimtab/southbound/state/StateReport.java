@@ -7,6 +7,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.LeftBehind;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -31,6 +32,7 @@ public final class StateReport {
 
     private static final int ERROR_MAX = 1024;
     private static final int LISTED_MAX = 5;
+    private static final Duration SETTLING = Duration.ofSeconds(30);
     private static final int DIFFERENCES_MAX = 100;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -40,6 +42,7 @@ public final class StateReport {
     private final Path state;
     private boolean ended;
     private volatile boolean connected;
+    private volatile Instant differed = Instant.MIN;
     /** The backend's own state of synchronization. */
     private String sync = "pending";
 
@@ -139,16 +142,29 @@ public final class StateReport {
 
     /** The reason for doubt about some nodes. It has no keys, since the state is also for those who may not read them. */
     public static String notShown(List<Path> nodes) {
-        return NOT_SHOWN + listed(nodes.stream()
-                .map(node -> new Path(node.elements().stream().map(element -> new PathElement(element.name())).toList()))
-                .distinct()
-                .toList());
+        return NOT_SHOWN
+                + listed(nodes.stream()
+                        .map(node -> new Path(node.elements().stream()
+                                .map(element -> new PathElement(element.name()))
+                                .toList()))
+                        .distinct()
+                        .toList());
     }
 
     /** The first few paths, for a message. */
     public static String listed(List<Path> nodes) {
         String first = nodes.stream().limit(LISTED_MAX).map(Path::toString).collect(Collectors.joining(", "));
         return nodes.size() > LISTED_MAX ? first + " and " + (nodes.size() - LISTED_MAX) + " more" : first;
+    }
+
+    /** A device has shown something else than it had just confirmed. */
+    public void differed() {
+        differed = clock.instant();
+    }
+
+    /** Whether that was so recent that the device may still show what it had before. */
+    public boolean hasJustDiffered() {
+        return clock.instant().minus(SETTLING).isBefore(differed);
     }
 
     /** For {@link #drift}; asked before a comparison begins. */

@@ -10,11 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.util.function.Function;
-import java.util.Set;
-import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.access.policy.PolicyAuthorizer;
-import dev.trimtab.core.read.ReadService;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
@@ -23,8 +19,10 @@ import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.TargetResult.Status;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
@@ -33,7 +31,6 @@ import dev.trimtab.southbound.FakeBackend;
 import dev.trimtab.southbound.Southbound;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.reconcile.SetAsideRecord;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +38,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -201,7 +201,40 @@ class TenantIsolationTest {
 
         addTheDevice(false);
 
-        assertThat(device().at("/")).contains("acme-11", "first");
+        await().atMost(LONG).untilAsserted(() -> assertThat(device().at("/")).contains("acme-11", "first"));
+    }
+
+    @Test
+    void valueAtWhichTheDeviceEndsTheSessionIsSetAsideAndNotTriedAgain() throws InterruptedException {
+        addTheDevice(false);
+        device().fatalText = "777";
+        CommitResult fatal = lab.commit(ALICE, net("a", "{'vlan':777}"));
+
+        assertThat(shutdown("p1")).isEqualTo(Status.APPLIED);
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(result(fatal).message()).contains("no answer", "set aside"));
+        device().connect(100);
+        assertThat(shutdown("p2")).isEqualTo(Status.APPLIED);
+        assertThat(shutdown("p3")).isEqualTo(Status.APPLIED);
+        assertThat(device().session()).isEqualTo(100);
+    }
+
+    @Test
+    void manyRefusedInstancesEndWithExactlyThoseSetAside() throws InterruptedException {
+        addTheDevice(false);
+
+        lab.commit(
+                ALICE,
+                IntStream.range(0, 60)
+                        .mapToObj(i -> net("n" + i, "{'vlan':" + (100 + i) + (i % 2 == 0 ? ",'mtu':666}" : "}")))
+                        .toArray(Operation[]::new));
+
+        assertThat(shutdown("p1")).isEqualTo(Status.APPLIED);
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> device().at("/port[name=up]/tagged").split(",", -1).length == 30);
+        await().atMost(LONG)
+                .until(() -> SetAsideRecord.instances(lab.store, CORE).size() == 30);
     }
 
     @Test
@@ -247,16 +280,25 @@ class TenantIsolationTest {
 
     @Test
     void statusNamesWhatIsSetAsideOnlyToThoseWhoReadAllOfTheDevice() throws InterruptedException {
-        lab.commit(put("system", "/system/roles/role[name=few]", "{'permission':[{'name':'p','target':['core'],'action':['read'],'allow':['/port']}]}"),
-                put("system", "/system/bindings/binding[name=few]", "{'role':'few','user':['greg'],'target':['core']}"));
+        lab.commit(
+                put(
+                        "system",
+                        "/system/roles/role[name=few]",
+                        "{'permission':[{'name':'p','target':['core'],'action':['read'],'allow':['/port']}]}"),
+                put(
+                        "system",
+                        "/system/bindings/binding[name=few]",
+                        "{'role':'few','user':['greg'],'target':['core']}"));
         addTheDevice(false);
         var reads = new ReadService(lab.targets, PolicyAuthorizer.inProcess(lab.targets));
-        Function<Principal, String> status = reader -> reads.observed(reader, TargetCatalog.entry(CORE)).orElse("");
+        Function<Principal, String> status =
+                reader -> reads.observed(reader, TargetCatalog.entry(CORE)).orElse("");
 
         CommitResult refused = lab.commit(ALICE, net("a", "{'vlan':666}"));
 
         await().until(() -> status.apply(ADMIN).contains("transaction " + refused.index() + ": not 666"));
-        assertThat(status.apply(new Principal("viewer", Set.of("operator@core"), "test"))).contains("set-aside");
+        assertThat(status.apply(new Principal("viewer", Set.of("operator@core"), "test")))
+                .contains("set-aside");
         assertThat(status.apply(GREG)).contains("partly-in-effect").doesNotContain("set-aside");
     }
 
@@ -277,9 +319,9 @@ class TenantIsolationTest {
                 default -> lab.commit(net("n" + instance, "{'vlan':" + vlan + ",'mtu':" + (1400 + step) + "}"));
             }
         }
-        lab.commit(delete("acme", "/net"), net("last", "{'vlan':1}"));
+        CommitResult last = lab.commit(delete("acme", "/net"), net("last", "{'vlan':1}"));
 
-        assertThat(shutdown("last")).isEqualTo(Status.APPLIED);
+        assertThat(result(last).status()).isEqualTo(Status.APPLIED);
         assertThat(device().at("/vlan")).isEqualTo("[{\"id\":1,\"kind\":\"service\"}]");
         assertAsIntended();
     }

@@ -91,6 +91,12 @@ final class GnmiBackend implements Backend {
                 profile.origin().getBytes(StandardCharsets.UTF_8).length, profile.lacksRoot(), profile.wrapsValues());
     }
 
+    /** Many devices answer a Get from a cache. */
+    @Override
+    public Habits habits() {
+        return new Habits(_ -> true, _ -> false, Duration.ofSeconds(2));
+    }
+
     @Override
     public Encoding encoding() {
         return encoding;

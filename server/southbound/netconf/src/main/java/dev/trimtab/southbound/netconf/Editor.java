@@ -10,6 +10,7 @@ import dev.trimtab.southbound.netconf.session.NetconfSession;
 import dev.trimtab.southbound.netconf.session.RpcException;
 import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Set;
 
 /** Writes the edits of a change in a device's style, and sends them. The caller has the locks. Source: RFC 6241, section 7.2. */
@@ -36,7 +37,8 @@ final class Editor {
         Set<String> hashed = session.profile().hashedLeaves();
         return new Backend.Habits(
                 node -> style.hidden() != EditStyle.Hidden.NOWHERE && !EditPlan.needsValue(node),
-                leaf -> hashed.contains(leaf.name()));
+                leaf -> hashed.contains(leaf.name()),
+                Duration.ZERO);
     }
 
     /** Reads the places of a change, if the plan needs them. */

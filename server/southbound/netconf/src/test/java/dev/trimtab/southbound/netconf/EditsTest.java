@@ -120,7 +120,7 @@ class EditsTest {
 
         assertThat(tree.unreadable().keySet())
                 .map(Path::toString)
-                .containsExactly("/hop", "/address[ip=::1]/length", "/address[ip=\uFFFD]");
+                .containsExactly("/hop", "/address[ip=::1]/length", "/address");
         assertThat(JsonData.at(tree, Path.ROOT).orElseThrow())
                 .asString(UTF_8)
                 .isEqualTo("{\"m:address\":[{\"m:ip\":\"::1\"}],\"m:name\":\"fine\"}");
