@@ -29,10 +29,10 @@ final class SecretRules {
         }
     }
 
-    /** Whether the statement has the name of a mark. Its prefix may lead nowhere, so it is not looked at. */
+    /** Whether the statement has the name of a mark. Its prefix may lead nowhere, so it is not looked at. Any other name with our prefix is a misspelt mark. */
     static boolean mayBeMark(Node node) {
         var keyword = node.statement().keyword();
-        return keyword.prefix() != null && MARKS.contains(keyword.identifier());
+        return keyword.prefix() != null && (MARKS.contains(keyword.identifier()) || isMark(node, keyword.identifier()));
     }
 
     /** Whether there may be a mark in the statement, or in a grouping that it uses. */

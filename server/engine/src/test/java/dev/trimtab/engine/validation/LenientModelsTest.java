@@ -232,7 +232,9 @@ class LenientModelsTest {
         ServedModel served = lenient(module("m", """
                 import ietf-netconf-acm { prefix nacm; } import trimtab-extensions { prefix tt; }
                 container c { leaf name { type string; } leaf key { type string; nacm:default-deny-all; }
-                  leaf pin { type unknown; tt:secret; } }"""));
+                  leaf pin { type unknown; tt:secret; } leaf typo { type string; tt:secert; } }"""));
+
+        assertThat(node(served, "/c/typo")).isEmpty();
 
         assertThat(node(served, "/c/name")).isPresent();
         assertThat(node(served, "/c/key")).isEmpty();
