@@ -65,7 +65,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "its dialect, such as ios-xe, sr-linux or sonic. With NETCONF the hello chooses one, unless you name it, such as junos or netconf-sha1")
+            description =
+                    "its dialect, such as ios-xe, sr-linux or sonic. With NETCONF the hello chooses one, unless you name it, such as junos or netconf-sha1")
     private String profile = "";
 
     @Option(names = "--netconf", description = "the device speaks NETCONF, not gNMI")

@@ -114,7 +114,11 @@ public final class TargetCommands {
                         _ -> Lines.of("the backend of {} gets the configuration again", name));
             } else {
                 DriftDto found = output.print(api, Call.of(TargetsApi.GET_DRIFT, name), one -> differences(one, name));
-                return found.known() && (found.unknownOrEmpty().isEmpty() || !found.edits().isEmpty()) ? ExitCode.OK : ExitCode.NO_VERDICT;
+                return found.known()
+                                && (found.unknownOrEmpty().isEmpty()
+                                        || !found.edits().isEmpty())
+                        ? ExitCode.OK
+                        : ExitCode.NO_VERDICT;
             }
             return ExitCode.OK;
         });
@@ -134,7 +138,11 @@ public final class TargetCommands {
         }
         drift.unknownOrEmpty().forEach(path -> lines.add("not shown by the device, or not readable: {}", path));
         if (drift.edits().isEmpty()) {
-            return lines.add("compared at {}: no difference{}", drift.checked(), drift.unknownOrEmpty().isEmpty() ? "" : " in the rest").toList();
+            return lines.add(
+                            "compared at {}: no difference{}",
+                            drift.checked(),
+                            drift.unknownOrEmpty().isEmpty() ? "" : " in the rest")
+                    .toList();
         }
         var table = new Table("path", "backend has", "intended");
         drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), edit.after()));

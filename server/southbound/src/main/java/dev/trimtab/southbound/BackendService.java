@@ -98,7 +98,8 @@ public final class BackendService {
      *
      * @param isCut whether there are more differences than are listed
      */
-    public record VisibleDrift(Instant checked, List<Edit> edits, boolean isCut, List<Edit> additions, List<Path> unknown) {}
+    public record VisibleDrift(
+            Instant checked, List<Edit> edits, boolean isCut, List<Edit> additions, List<Path> unknown) {}
 
     /**
      * The previews of a dry run from a target's adapters. Empty unless the principal may read the whole target: a preview cannot be cut by
@@ -125,7 +126,10 @@ public final class BackendService {
                                         found.unfit().stream().filter(edit -> isShown(visible, edit)))
                                 .toList(),
                         found.count() > found.edits().size() + found.unfit().size(),
-                        VisibleEdits.of(visible.model(), found.additions(), visible.visibility()), found.unknown().stream().filter(visible.visibility()::visible).toList()));
+                        VisibleEdits.of(visible.model(), found.additions(), visible.visibility()),
+                        found.unknown().stream()
+                                .filter(visible.visibility()::visible)
+                                .toList()));
     }
 
     /** A value that does not fit the model can be neither cut nor masked. */

@@ -54,8 +54,7 @@ final class AdminMessages {
 
     private static Edit edit(TargetId target, dev.trimtab.engine.tree.Edit edit) {
         var message = Edit.newBuilder().setTarget(target.value()).setPath(GnmiPaths.encode(edit.path()));
-        @Nullable
-        String before = switch (edit) {
+        @Nullable String before = switch (edit) {
             case dev.trimtab.engine.tree.Edit.Put put -> put.before();
             case dev.trimtab.engine.tree.Edit.Delete delete -> delete.before();
         };

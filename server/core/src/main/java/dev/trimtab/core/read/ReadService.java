@@ -130,7 +130,8 @@ public final class ReadService {
 
     private VisibleTarget seen(Principal principal, PolicyDecision decision, TargetView view) {
         TargetId target = view.snapshot().target();
-        Visibility visibility = authorizer.visibility(decision, principal, target, view.model().root());
+        Visibility visibility =
+                authorizer.visibility(decision, principal, target, view.model().root());
         return new VisibleTarget(
                 view,
                 target.equals(TargetId.SYSTEM) && !visibility.seesAllOf(Path.ROOT)
@@ -141,7 +142,9 @@ public final class ReadService {
     /** A name in a request's path may be no target's. */
     private boolean readsAll(Principal principal, String target) {
         try {
-            return authorizer.decide(principal, Action.READ, new TargetId(target)).allows(Path.ROOT);
+            return authorizer
+                    .decide(principal, Action.READ, new TargetId(target))
+                    .allows(Path.ROOT);
         } catch (IllegalArgumentException _) {
             return false;
         }

@@ -1,11 +1,10 @@
 package dev.trimtab.core.read;
 
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.target.catalog.TargetCatalog;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.model.Path;
 import java.util.Set;
-import dev.trimtab.engine.json.Visibility;
-import dev.trimtab.core.target.catalog.TargetCatalog;
-import dev.trimtab.core.authz.RulePattern;
-import dev.trimtab.model.TargetId;
 import java.util.function.Predicate;
 
 /**
@@ -21,7 +20,9 @@ record TargetStatusVisibility(Visibility ofSystem, Predicate<String> readsAll) i
     @Override
     public boolean visible(Path path) {
         return ofSystem.visible(path)
-                && !(STATUS.covers(path) && NAMING_NODES.contains(path.elements().getLast().name()) && !readsTargetOf(path));
+                && !(STATUS.covers(path)
+                        && NAMING_NODES.contains(path.elements().getLast().name())
+                        && !readsTargetOf(path));
     }
 
     @Override
@@ -31,7 +32,9 @@ record TargetStatusVisibility(Visibility ofSystem, Predicate<String> readsAll) i
 
     private boolean readsTargetOf(Path path) {
         int depth = TargetCatalog.TARGETS.elements().size();
-        String name = path.elements().size() < depth ? null : path.elements().get(depth - 1).keys().get("name");
+        String name = path.elements().size() < depth
+                ? null
+                : path.elements().get(depth - 1).keys().get("name");
         return name != null && readsAll.test(name);
     }
 

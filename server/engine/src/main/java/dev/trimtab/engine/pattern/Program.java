@@ -63,8 +63,7 @@ final class Program {
         return program;
     }
 
-    @Nullable
-    Mark mark(int place) {
+    @Nullable Mark mark(int place) {
         return marks == null ? null : marks.get(place);
     }
 

@@ -224,8 +224,7 @@ public final class Validator {
         return pool != null && pool.canAllocate();
     }
 
-    @Nullable
-    Pool pool(SchemaNode leaf) {
+    @Nullable Pool pool(SchemaNode leaf) {
         return index.pool(leaf);
     }
 

@@ -69,8 +69,7 @@ enum Function {
     }
 
     /** The switch that the function needs; null for the functions of the standards. */
-    @Nullable
-    XPathExtension extension() {
+    @Nullable XPathExtension extension() {
         return this == SET_CONTAINS ? XPathExtension.SET_CONTAINS : null;
     }
 

@@ -29,8 +29,7 @@ public final class Keyed {
         this.start = start;
     }
 
-    @Nullable
-    Keyed outer() {
+    @Nullable Keyed outer() {
         return outer;
     }
 

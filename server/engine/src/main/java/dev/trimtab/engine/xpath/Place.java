@@ -34,8 +34,7 @@ public record Place(XSchema schema, XSchema pivot, @Nullable Keyed keyed) {
     }
 
     /** One level up; null above the root. */
-    @Nullable
-    Place up() {
+    @Nullable Place up() {
         XSchema parent = schema.parent();
         if (parent == null) {
             return null;

@@ -25,8 +25,7 @@ final class Definitions {
     }
 
     /** The {@code keyword} that {@code name}, with or without a prefix, means at {@code from}; null if there is none. */
-    @Nullable
-    Node find(Node from, String keyword, String name) {
+    @Nullable Node find(Node from, String keyword, String name) {
         int colon = name.indexOf(':');
         String prefix = name.substring(0, Math.max(0, colon));
         String local = name.substring(colon + 1);

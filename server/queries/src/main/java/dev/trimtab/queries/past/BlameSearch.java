@@ -90,8 +90,7 @@ final class BlameSearch {
 
     private static Map<Path, String> leaves(LoadedModel model, Instance at, String json) {
         Map<Path, String> leaves = new HashMap<>();
-        @Nullable
-        NormalizedNode node =
+        @Nullable NormalizedNode node =
                 JsonReader.readAnnotated(model, at, json.getBytes(UTF_8), true).node();
         if (node != null) {
             Leaves.texts(at, node, STORED, Visibility.ALL, leaves::put);

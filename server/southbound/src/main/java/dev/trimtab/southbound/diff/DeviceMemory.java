@@ -97,7 +97,10 @@ public final class DeviceMemory {
 
     /** The paths of all facts of one kind. */
     public List<Path> paths(Kind kind) {
-        return within(Path.ROOT).stream().filter(fact -> fact.kind() == kind).map(Fact::path).toList();
+        return within(Path.ROOT).stream()
+                .filter(fact -> fact.kind() == kind)
+                .map(Fact::path)
+                .toList();
     }
 
     /** Whether a node, or one below it, is hidden. */

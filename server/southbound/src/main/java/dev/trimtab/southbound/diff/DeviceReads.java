@@ -118,7 +118,8 @@ public final class DeviceReads {
     }
 
     /** Whether the device has something that cannot be decoded, and that may be this node. */
-    boolean isUnreadable(Instance node, TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
+    boolean isUnreadable(Instance node, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
         return PresentTree.of(intended.model(), at(node), intended.root()).isUnreadable(node.path());
     }
 

@@ -1,8 +1,8 @@
 package dev.trimtab.southbound.diff;
 
-import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -34,7 +34,8 @@ final class ForeignConfig {
             return _ -> true;
         }
         boolean isUnderstood = present.foreign().stream()
-                .allMatch(node -> memory.knows(DeviceMemory.Kind.ADDED, node.path(), node.value()) || isOurLeaf(before, node.path()));
+                .allMatch(node -> memory.knows(DeviceMemory.Kind.ADDED, node.path(), node.value())
+                        || isOurLeaf(before, node.path()));
         if (!isUnderstood || !present.configures(entry, device.areExact())) {
             return _ -> true;
         }
@@ -48,6 +49,7 @@ final class ForeignConfig {
 
     /** Its value may be a mask, or have an odd byte. */
     private static boolean isOurLeaf(TargetSnapshot before, Path path) {
-        return Nodes.at(before, path).stream().anyMatch(ours -> ours.instance().schema().kind() == SchemaNode.Kind.LEAF);
+        return Nodes.at(before, path).stream()
+                .anyMatch(ours -> ours.instance().schema().kind() == SchemaNode.Kind.LEAF);
     }
 }

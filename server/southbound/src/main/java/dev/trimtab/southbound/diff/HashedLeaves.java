@@ -1,24 +1,24 @@
 package dev.trimtab.southbound.diff;
 
-import java.util.List;
-import dev.trimtab.engine.tree.TreeEdits;
-import dev.trimtab.engine.schema.TreeDraft;
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.engine.json.Leaves;
-import java.util.regex.Pattern;
-import dev.trimtab.model.Violation;
-import dev.trimtab.engine.json.Visibility;
-import java.util.ArrayList;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.engine.json.JsonWriter;
-import dev.trimtab.engine.schema.Existence;
-import dev.trimtab.model.Value;
-import dev.trimtab.engine.schema.Content;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.Value;
+import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.opendaylight.yangtools.yang.model.api.EffectiveStatementEquivalent;
 import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
 import org.opendaylight.yangtools.yang.model.api.meta.DeclaredStatement;
@@ -29,7 +29,8 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
     private static final String OPENCONFIG_MARK = "openconfig-hashed-value";
 
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
- private static final Pattern MASK = Pattern.compile("(?i)\"(\\*+|x{4,}|[<(](removed|hidden|redacted|masked|secret)[>)]|.*SECRET-DATA.*|)\"");
+    private static final Pattern MASK =
+            Pattern.compile("(?i)\"(\\*+|x{4,}|[<(](removed|hidden|redacted|masked|secret)[>)]|.*SECRET-DATA.*|)\"");
 
     /** Whether a value, as JSON, is what devices show in place of any password. */
     public static boolean isMask(String json) {
@@ -50,15 +51,25 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
     public PresentTree withoutMasks(LoadedModel model, PresentTree present) {
         var draft = new TreeDraft(present.tree().newModification());
         List<Violation> foreign = new ArrayList<>(present.foreign());
-        Leaves.walk(Instance.root(model), present.root(), CONFIGURED, Visibility.ALL, Existence.STORED, (path, leaf, value) -> {
-            if (leaf.kind() == SchemaNode.Kind.LEAF && value instanceof Value.Text(String text) && isMask('"' + text + '"') && !path.hasWildcard()) {
-                Instance at = PathResolver.logged(model, path);
-                if (contains(at)) {
-                    TreeEdits.delete(draft, at);
-                    foreign.add(new Violation(path, "masked", null, "the device shows a mask, and not the value", null));
-                }
-            }
-        });
+        Leaves.walk(
+                Instance.root(model),
+                present.root(),
+                CONFIGURED,
+                Visibility.ALL,
+                Existence.STORED,
+                (path, leaf, value) -> {
+                    if (leaf.kind() == SchemaNode.Kind.LEAF
+                            && value instanceof Value.Text(String text)
+                            && isMask('"' + text + '"')
+                            && !path.hasWildcard()) {
+                        Instance at = PathResolver.logged(model, path);
+                        if (contains(at)) {
+                            TreeEdits.delete(draft, at);
+                            foreign.add(new Violation(
+                                    path, "masked", null, "the device shows a mask, and not the value", null));
+                        }
+                    }
+                });
         return new PresentTree(TreeEdits.after(draft.finish()), foreign);
     }
 

@@ -1,13 +1,13 @@
 package dev.trimtab.southbound.diff;
 
-import dev.trimtab.engine.tree.Edit;
-import java.util.List;
 import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
-import java.util.ArrayList;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.DeviceMemory.Fact;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The nodes of ours that a device still has although it has confirmed their delete. They are drift until they are gone. */
 public final class KeptNodes {
@@ -17,7 +17,8 @@ public final class KeptNodes {
     public static List<Edit.Delete> of(DeviceMemory memory, DeviceReads device, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
         List<Fact> facts = memory.within(Path.ROOT).stream()
-                .filter(fact -> fact.kind() == DeviceMemory.Kind.KEPT && Nodes.at(intended, fact.path()).isEmpty())
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.KEPT
+                        && Nodes.at(intended, fact.path()).isEmpty())
                 .toList();
         if (facts.isEmpty()) {
             return List.of();

@@ -129,7 +129,9 @@ public final class OwnDeletes {
             boolean hasArrived = basis.confirmed()
                     .filter(one -> !Nodes.at(one, entry.path()).isEmpty())
                     .isPresent();
-            return basis.memory().hides(entry.path()) || device.isUnreadable(entry, before) || (hasArrived && !device.showsSiblings(entry, before))
+            return basis.memory().hides(entry.path())
+                            || device.isUnreadable(entry, before)
+                            || (hasArrived && !device.showsSiblings(entry, before))
                     ? Optional.of(LeftBehind.NOT_SHOWN)
                     : Optional.empty();
         } catch (BackendRefusedException e) {

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.diff;
 
-import java.util.Optional;
-import java.nio.charset.StandardCharsets;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.FittingReader;
@@ -17,9 +15,11 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
@@ -132,7 +132,8 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
         return Optional.of(node)
                 .filter(path -> Nodes.isKnown(model, path))
                 .map(path -> PathResolver.logged(model, path))
-                .flatMap(at -> tree.readNode(at.id()).map(found -> new String(Difference.json(at.schema(), found), StandardCharsets.UTF_8)));
+                .flatMap(at -> tree.readNode(at.id())
+                        .map(found -> new String(Difference.json(at.schema(), found), StandardCharsets.UTF_8)));
     }
 
     /** False if it has something, and none of it fits the model. It has then lost our configuration, or uses another model. */

@@ -1,8 +1,7 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.southbound.diff.HashedLeaves;
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
@@ -22,6 +21,7 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Inspection;
+import dev.trimtab.southbound.diff.HashedLeaves;
 import dev.trimtab.southbound.diff.PresentTree;
 import dev.trimtab.southbound.state.Observation;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,8 @@ public record DeviceConfiguration(
             if (inspection != null) {
                 return DiscoveryFilter.of(now, inspection.discover(JsonWriter.text(model.root(), now.root())));
             }
-            PresentTree present = new HashedLeaves(backend.habits(), settings).withoutMasks(model, PresentTree.of(model, backend.read(Path.ROOT), null));
+            PresentTree present = new HashedLeaves(backend.habits(), settings)
+                    .withoutMasks(model, PresentTree.of(model, backend.read(Path.ROOT), null));
             byte[] json = JsonWriter.write(model.root(), present.root(), CONFIGURED, Visibility.ALL);
             return fitting(now.served(), json, present.foreign());
         });

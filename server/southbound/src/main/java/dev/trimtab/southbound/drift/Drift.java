@@ -1,27 +1,27 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.southbound.diff.Nodes;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import java.util.Map;
-import dev.trimtab.engine.schema.Match;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.southbound.diff.Nodes;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The differences between a backend and its configuration.
@@ -36,14 +36,23 @@ import java.util.Set;
  * @param orders the device's entries of each ordered list in which one of the edits deletes an entry
  */
 public record Drift(
-        Instant checked, List<Edit> edits, int count, List<Edit> unfit, Set<Path> leftovers, List<Edit> additions, List<Path> unknown, Map<Path, List<Path>> orders) {
+        Instant checked,
+        List<Edit> edits,
+        int count,
+        List<Edit> unfit,
+        Set<Path> leftovers,
+        List<Edit> additions,
+        List<Path> unknown,
+        Map<Path, List<Path>> orders) {
     static final int EDITS_MAX = 1000;
 
     public Drift {
         edits = List.copyOf(edits);
         unfit = List.copyOf(unfit);
         leftovers = Set.copyOf(leftovers);
-        additions = List.copyOf(additions); unknown = List.copyOf(unknown); orders = Map.copyOf(orders);
+        additions = List.copyOf(additions);
+        unknown = List.copyOf(unknown);
+        orders = Map.copyOf(orders);
     }
 
     /** Drift that can all be adopted. */
@@ -60,7 +69,8 @@ public record Drift(
      */
     public List<Operation> adoption(TargetSnapshot now, List<Edit> chosen) {
         TargetId target = now.target();
-        List<Operation> operations = new ArrayList<>(); Map<Path, String> added = new HashMap<>();
+        List<Operation> operations = new ArrayList<>();
+        Map<Path, String> added = new HashMap<>();
         for (Edit edit : chosen) {
             Instance at = PathResolver.resolve(now.model(), edit.path());
             String present = edit.before();
@@ -79,7 +89,8 @@ public record Drift(
         added.keySet().stream()
                 .map(Nodes::list)
                 .distinct()
-                .sorted(Comparator.comparingInt((Path list) -> list.elements().size()).reversed())
+                .sorted(Comparator.comparingInt((Path list) -> list.elements().size())
+                        .reversed())
                 .forEach(list -> operations.addFirst(replace(target, list, withAdded(now, list, added))));
         return operations;
     }

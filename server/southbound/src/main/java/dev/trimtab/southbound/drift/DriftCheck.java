@@ -1,13 +1,11 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.southbound.diff.KeptNodes;
-import java.util.Map;
-import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
@@ -18,6 +16,7 @@ import dev.trimtab.southbound.diff.Additions;
 import dev.trimtab.southbound.diff.Comparison;
 import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.DeviceReads;
+import dev.trimtab.southbound.diff.KeptNodes;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.OwnedList;
 import dev.trimtab.southbound.diff.PresentTree;
@@ -28,6 +27,7 @@ import dev.trimtab.southbound.state.Observation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,7 +59,9 @@ final class DriftCheck {
             List<Edit> unfit,
             Set<Path> leftovers,
             List<Edit> additions,
-            List<Path> unknown, Map<Path, List<Path>> orders, boolean hasLostMost,
+            List<Path> unknown,
+            Map<Path, List<Path>> orders,
+            boolean hasLostMost,
             boolean isUnderstood) {}
 
     private DriftCheck(BackendContext context, TargetSnapshot given, PresentTree present) {
@@ -104,15 +106,20 @@ final class DriftCheck {
                         .deletes(member -> claims.winner(member) != null).stream())
                 .filter(other -> Nodes.at(given, other.path()).isEmpty())
                 .forEach(check.edits::add);
-        List<Edit.Delete> kept = KeptNodes.of(context.memory(), new DeviceReads(backend), given); check.edits.addAll(kept); check.addAdditions(new Additions(given.model(), ours, present, backend.readsExactly()).at(Path.ROOT));
+        List<Edit.Delete> kept = KeptNodes.of(context.memory(), new DeviceReads(backend), given);
+        check.edits.addAll(kept);
+        check.addAdditions(new Additions(given.model(), ours, present, backend.readsExactly()).at(Path.ROOT));
         Set<Path> leftovers = check.addLeftovers(comparison, late);
-        kept.forEach(delete -> leftovers.add(delete.path())); check.forgetShown();
+        kept.forEach(delete -> leftovers.add(delete.path()));
+        check.forgetShown();
         return new Found(
                 check.edits,
                 List.of(),
                 leftovers,
                 check.additions,
-                check.unknown, check.orders(), comparison.losesMost(check.edits),
+                check.unknown,
+                check.orders(),
+                comparison.losesMost(check.edits),
                 present.isUnderstood());
     }
 
@@ -154,9 +161,11 @@ final class DriftCheck {
                 .filter(at -> at.isEntry() && at.schema().orderedByUser())
                 .map(at -> Nodes.list(at.path()))
                 .distinct()
-                .collect(Collectors.toMap(list -> list, list -> PathResolver.expand(given.model(), list, present.root()).stream()
-                        .map(entry -> entry.instance().path())
-                        .toList()));
+                .collect(Collectors.toMap(
+                        list -> list,
+                        list -> PathResolver.expand(given.model(), list, present.root()).stream()
+                                .map(entry -> entry.instance().path())
+                                .toList()));
     }
 
     /** A node that the device shows by now is not hidden, so its loss is drift again. */

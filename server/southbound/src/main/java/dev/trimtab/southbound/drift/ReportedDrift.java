@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.drift;
 
-import java.util.Map;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.JsonWriter;
@@ -13,6 +12,7 @@ import dev.trimtab.southbound.diff.Nodes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;

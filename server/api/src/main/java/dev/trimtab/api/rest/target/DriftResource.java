@@ -1,12 +1,12 @@
 package dev.trimtab.api.rest.target;
 
-import dev.trimtab.model.Path;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.contract.targets.CorrectionDto;
 import dev.trimtab.contract.targets.DriftDto;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.BackendService;
 import java.util.List;
 
@@ -19,7 +19,10 @@ public record DriftResource(BackendService backends, Changes changes) {
                         found.checked(),
                         TransactionJson.edits(found.edits()),
                         found.isCut(),
-                        found.additions().isEmpty() ? null : TransactionJson.edits(found.additions()), found.unknown().isEmpty() ? null : found.unknown().stream().map(Path::toString).toList()))
+                        found.additions().isEmpty() ? null : TransactionJson.edits(found.additions()),
+                        found.unknown().isEmpty()
+                                ? null
+                                : found.unknown().stream().map(Path::toString).toList()))
                 .orElseGet(() -> new DriftDto(false, List.of()));
     }
 

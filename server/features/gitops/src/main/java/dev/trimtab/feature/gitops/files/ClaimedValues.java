@@ -16,14 +16,12 @@ import org.jspecify.annotations.Nullable;
 /** Adds the values of services to the content of a file, for a writer who may not delete them. */
 record ClaimedValues(LiveFiles live) {
     /** The whole configuration of a file, with the output of services. */
-    @Nullable
-    JsonNode present(Path top) {
+    @Nullable JsonNode present(Path top) {
         return new LiveFiles(live.visible(), Claims.NONE).read(top);
     }
 
     /** Keeps of {@code present} what services claim, and takes the rest from {@code wanted}. */
-    @Nullable
-    JsonNode addTo(SchemaNode schema, Path top, @Nullable JsonNode present, @Nullable JsonNode wanted) {
+    @Nullable JsonNode addTo(SchemaNode schema, Path top, @Nullable JsonNode present, @Nullable JsonNode wanted) {
         return new Merge(this::choice, this::withClaimedMembers).of(schema, top, present, null, wanted);
     }
 

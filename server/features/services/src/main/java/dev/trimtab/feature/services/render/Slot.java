@@ -55,8 +55,7 @@ record Slot(NodeKey key, Instance at) {
     }
 
     /** A leaf's value, the empty text for any other node, and null if it is not there. */
-    @Nullable
-    String valueIn(NormalizedNode root) {
+    @Nullable String valueIn(NormalizedNode root) {
         return NormalizedNodes.findNode(root, at.id())
                 .map(node -> isLeaf() ? at.schema().type().canonical(node.body()) : "")
                 .orElse(null);

@@ -44,8 +44,7 @@ final class ShapeCompiler {
     }
 
     /** What the path leads to; null for the root. */
-    @Nullable
-    SchemaNode last() {
+    @Nullable SchemaNode last() {
         return last;
     }
 

@@ -101,7 +101,11 @@ public final class DataNode {
 
     private void addUnreadable(Supplier<Path> path, Map<Path, String> found) {
         if (isUnreadable || !hasReadableKeys()) {
-            found.put(isUnreadable ? path.get() : path.get().parent().child(element().name()), "the device sends a byte or a control character in it that XML does not allow");
+            found.put(
+                    isUnreadable
+                            ? path.get()
+                            : path.get().parent().child(element().name()),
+                    "the device sends a byte or a control character in it that XML does not allow");
         } else {
             children.values()
                     .forEach(group -> group.values()
@@ -165,14 +169,12 @@ public final class DataNode {
     }
 
     /** The child with the name and the ID of another node. */
-    @Nullable
-    DataNode find(DataNode like) {
+    @Nullable DataNode find(DataNode like) {
         return instances(like.schema).get(like.id());
     }
 
     /** The container or entry at a path. */
-    @Nullable
-    DataNode find(Path path) {
+    @Nullable DataNode find(Path path) {
         DataNode node = this;
         for (PathElement element : path.elements()) {
             node = node == null ? null : node.find(named(node.schema, element));
