@@ -53,7 +53,7 @@ public final class Replacement {
         }
     }
 
-    /** @param spend is told the steps that are taken, and may throw to end it */
+    /** Replaces each match in a text. {@code spend} is told the steps that are taken, and may throw to end it. */
     public String in(String text, IntConsumer spend) {
         var result = new StringBuilder();
         int at = 0;
