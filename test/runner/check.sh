@@ -28,7 +28,7 @@ done
 }
 
 mkdir -p server/app/{src/test/java,target}
-echo '<module>server/app</module>' >pom.xml
+echo '<modules><module>server/app</module></modules>' >pom.xml
 cp "$home/documents/target/test-class-path" server/app/target
 cat >server/app/src/test/java/SampleTest.java <<'JAVA'
 import dev.trimtab.testing.Needs;

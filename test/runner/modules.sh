@@ -12,7 +12,7 @@ modules() {
     local module
     for module in $({
         printf '%s\n' test/{fixtures,conformance} server/{app,api,core,southbound,store,engine} test/{compatibility,models} adapters/{lifecycle,sd-core}
-        sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml
+        sed -n 's|.*<module>\(.*\)</module>.*|\1|p' pom.xml
     } | awk '!seen[$0]++'); do
         [ ! -d "$module/src/test/java" ] || echo "$module"
     done
