@@ -232,7 +232,8 @@ public final class FakeBackend implements Backend {
     }
 
     /** Who follows what it reports at {@code path}; null while nobody does. */
-    @Nullable ReportListener follower(String path) {
+    @Nullable
+    ReportListener follower(String path) {
         return followers.get(Path.parse(path));
     }
 
@@ -282,7 +283,7 @@ public final class FakeBackend implements Backend {
                 && change.updates().stream()
                         .anyMatch(one -> new String(one.json(), StandardCharsets.UTF_8).contains(fatal))) {
             connect(session() + 1);
-            throw new BackendUnavailableException("the device has closed the connection", true);
+            throw new BackendUnavailableException("the device has closed the connection");
         }
         if (delaysNext) {
             delaysNext = false;

@@ -18,9 +18,12 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.diff.PresentTree;
 import dev.trimtab.southbound.drift.DeviceConfiguration;
 import dev.trimtab.southbound.drift.Drift;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -57,10 +60,12 @@ class ReadBackTest {
               leaf uid { type uint16; }
               leaf shell { type string; }
               leaf password-hashed { type string; }
+              container login { leaf pin { type string; n:openconfig-hashed-value; } leaf pin-hashed { type string; } }
               leaf enabled { type boolean; default true; }
             }
           }
           container acl {
+            list slot { key id; leaf id { type uint8; } }
             list rule { key id; ordered-by user; leaf id { type string; } leaf action { type string; } }
           }
         }
@@ -171,6 +176,22 @@ class ReadBackTest {
     }
 
     @Test
+    void keptEntryToWhichSomebodyAddsLosesOnlyOurLeaves() throws InterruptedException {
+        add("'drift':'report'");
+        outcome(update(ANN, "{'password':'x','shell':'sh'}"));
+        String ann = device().at(ANN);
+        device().habit = self -> self.configure(ANN, ann);
+        outcome(delete(ANN));
+        device().habit = _ -> {};
+        device().configure(ANN + "/uid", "7");
+
+        southbound.correct(ROUTER);
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(device().at(ANN)).contains("7").doesNotContain("shell"));
+    }
+
+    @Test
     void entryThatComesBackWithoutOurValuesIsNoDrift() throws InterruptedException {
         add("'drift':'report'");
         outcome(update(ANN, "{'password':'x','shell':'sh'}"));
@@ -240,6 +261,67 @@ class ReadBackTest {
         outcome(delete(ANN));
 
         assertThat(device().at(ANN)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ANN, ANN + "/login/pin"})
+    void hashInAContainerGoesWithItsEntryAndWithItsPassword(String deleted) throws InterruptedException {
+        add("'drift':'report'");
+        device().habit = self -> {
+            if (!self.at(ANN + "/login/pin").isEmpty()) {
+                self.remove(ANN + "/login/pin");
+                self.configure(ANN + "/login/pin-hashed", "\"#" + hashes.incrementAndGet() + "\"");
+            }
+        };
+        outcome(update(ANN, "{'password':'x','login':{'pin':'first'}}"));
+        outcome(update(ANN + "/login/pin", "'second'"));
+
+        assertThat(outcome(delete(deleted)).message()).isEmpty();
+
+        assertThat(device().at("/login")).doesNotContain("#");
+    }
+
+    @Test
+    void orderIsAdoptedWithTheValuesInIt() throws InterruptedException {
+        add("'drift':'adopt'");
+        outcome(update("/acl", "{'rule':[{'id':'a'},{'id':'b','action':'drop'}]}"));
+        device().remove("/acl");
+        device().configure("/acl", "{\"rule\":[{\"id\":\"b\",\"action\":\"log\"},{\"id\":\"theirs\"},{\"id\":\"a\"}]}");
+        String before = device().at("/acl");
+
+        await().atMost(LONG).until(() -> compare().edits().isEmpty());
+
+        assertThat(device().at("/acl")).isEqualTo(before);
+        assertThat(server.json(ROUTER, "/acl", Content.CONFIG))
+                .containsSubsequence("\"b\"", "log", "\"a\"")
+                .doesNotContain("theirs");
+    }
+
+    @Test
+    void maskIsNeverAdopted() throws InterruptedException {
+        add("'drift':'report','strict-path':['/login']");
+        outcome(user("ann"));
+        device().configure(ANN + "/login/pin", "\"********\"");
+
+        Drift drift = compare();
+
+        assertThat(drift.edits()).hasSize(1);
+        assertThat(drift.adoption(server.targets().require(ROUTER).snapshot(), drift.edits()))
+                .isEmpty();
+    }
+
+    @Test
+    void entryWhoseKeyDoesNotFitMayBeOurs() {
+        var unfit = new Backend.Reading(
+                Path.parse("/acl"),
+                new Value.Json("{\"slot\":[{\"id\":\"one\"}]}".getBytes(StandardCharsets.UTF_8), true));
+
+        var present = PresentTree.of(MODELS.require(new ModelId("net", "1.0.0")).model(), List.of(unfit), null);
+
+        assertThat(present.isUnreadable(Path.parse("/acl/slot[id=1]")))
+                .as("%s", present.foreign())
+                .isTrue();
+        assertThat(present.isUnreadable(Path.parse("/acl/rule[id=1]"))).isFalse();
     }
 
     @Test

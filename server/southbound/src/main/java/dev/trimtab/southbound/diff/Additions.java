@@ -41,8 +41,9 @@ public final class Additions {
 
     /** The deletes that would remove the outermost additions at and below a place. Of a leaf-list they have the added values. */
     public List<Edit.Delete> at(Path place) {
+        boolean isInside = Nodes.entityAround(model, place).filter(this::isOurs).isPresent();
         return shown(place)
-                .flatMap(node -> walk(node, false))
+                .flatMap(node -> walk(node, isInside))
                 .map(added -> new Edit.Delete(
                         added.instance().path(),
                         new String(Difference.json(added.instance().schema(), added.node()), StandardCharsets.UTF_8)))

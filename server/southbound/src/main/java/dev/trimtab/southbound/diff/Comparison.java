@@ -9,10 +9,9 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -31,8 +30,8 @@ public final class Comparison {
     private final PresentTree present;
     private final Predicate<Match> isShared;
 
-    /** Lists that their user orders, and whether the order is another one. */
-    private final Map<Path, Boolean> moved = new HashMap<>();
+    /** The lists whose order has been compared. */
+    private final Set<Path> ordered = new HashSet<>();
 
     private final Set<Edit.Put> differences = new LinkedHashSet<>();
 
@@ -68,9 +67,10 @@ public final class Comparison {
 
     private void compare(Match ours) {
         Instance at = ours.instance();
-        if (at.path().hasWildcard() || isMoved(at)) {
+        if (at.path().hasWildcard()) {
             return;
         }
+        compareOrder(at);
         Optional<NormalizedNode> theirs = present.tree().readNode(at.id());
         SchemaNode schema = at.schema();
         if (Nodes.isValue(schema)) {
@@ -97,23 +97,19 @@ public final class Comparison {
         differences.add(new Edit.Put(ours.instance().path(), JsonWriter.text(schema, ours.node()), before));
     }
 
-    /** Whether the entry is in a reordered list. That is reported once, and its entries are not compared. */
-    private boolean isMoved(Instance entry) {
-        if (!entry.isEntry() || !entry.schema().orderedByUser()) {
-            return false;
+    /** Another order is reported once for the list of an entry. */
+    private void compareOrder(Instance entry) {
+        if (!entry.isEntry() || !entry.schema().orderedByUser() || !ordered.add(Nodes.list(entry.path()))) {
+            return;
         }
-        return moved.computeIfAbsent(Nodes.list(entry.path()), list -> {
-            YangInstanceIdentifier id = entry.id().coerceParent();
-            MapNode ours = (MapNode) given.read(id).orElseThrow();
-            Optional<NormalizedNode> theirs = present.tree().readNode(id);
-            if (theirs.isEmpty() || isInOrder(ours, (MapNode) theirs.get())) {
-                return false;
-            }
-            kept += Nodes.leaves(theirs.get());
-            SchemaNode schema = entry.schema();
-            differences.add(new Edit.Put(list, JsonWriter.text(schema, ours), JsonWriter.text(schema, theirs.get())));
-            return true;
-        });
+        YangInstanceIdentifier id = entry.id().coerceParent();
+        MapNode ours = (MapNode) given.read(id).orElseThrow();
+        SchemaNode schema = entry.schema();
+        present.tree()
+                .readNode(id)
+                .filter(theirs -> !isInOrder(ours, (MapNode) theirs))
+                .ifPresent(theirs -> differences.add(new Edit.Put(
+                        Nodes.list(entry.path()), JsonWriter.text(schema, ours), JsonWriter.text(schema, theirs))));
     }
 
     /** Whether the entries that both have are in the same order. */

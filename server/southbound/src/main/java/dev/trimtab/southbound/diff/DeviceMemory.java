@@ -103,9 +103,9 @@ public final class DeviceMemory {
                 .toList();
     }
 
-    /** Whether a node, or one below it, is hidden. */
-    public boolean hidesPartOf(Path node) {
-        return within(node).stream().anyMatch(fact -> fact.kind() == Kind.HIDDEN);
+    /** Whether a node, or one below it, is hidden or has outlived its delete. */
+    public boolean hasDoubtsAbout(Path node) {
+        return within(node).stream().anyMatch(fact -> fact.kind() == Kind.HIDDEN || fact.kind() == Kind.KEPT);
     }
 
     /** The facts at and below a node, or a list as a whole. */

@@ -29,12 +29,17 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
     private static final String OPENCONFIG_MARK = "openconfig-hashed-value";
 
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
-    private static final Pattern MASK =
-            Pattern.compile("(?i)\"(\\*+|x{4,}|[<(](removed|hidden|redacted|masked|secret)[>)]|.*SECRET-DATA.*|)\"");
+    private static final Pattern MASK = Pattern.compile(
+            "(?i)\"(\\*+|x{4,}|[<(\\[$](removed|hidden|redacted|masked|secret|encrypted)[>)\\]$]|.*SECRET-DATA.*|)\"");
 
     /** Whether a value, as JSON, is what devices show in place of any password. */
     public static boolean isMask(String json) {
         return MASK.matcher(json).matches();
+    }
+
+    /** Whether a value can be a hash. A text without a digit is some device's mask. */
+    public static boolean mayBeHash(String json) {
+        return !isMask(json) && json.chars().anyMatch(Character::isDigit);
     }
 
     public boolean contains(Instance at) {

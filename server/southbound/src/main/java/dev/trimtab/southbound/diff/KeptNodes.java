@@ -8,6 +8,7 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.DeviceMemory.Fact;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The nodes of ours that a device still has although it has confirmed their delete. They are drift until they are gone. */
 public final class KeptNodes {
@@ -32,6 +33,10 @@ public final class KeptNodes {
                     .ifPresentOrElse(shown -> deletes.add(new Edit.Delete(fact.path(), shown)), () -> over.add(fact));
         }
         memory.replace(over, List.of());
-        return deletes;
+        Set<Path> outermost = Set.copyOf(
+                ChangedPaths.outermost(deletes.stream().map(Edit::path).toList()));
+        return deletes.stream()
+                .filter(delete -> outermost.contains(delete.path()))
+                .toList();
     }
 }

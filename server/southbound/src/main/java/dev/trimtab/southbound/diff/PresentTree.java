@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
@@ -104,7 +105,19 @@ public record PresentTree(DataTreeSnapshot tree, List<Violation> foreign) {
 
     /** Whether the device has a value at or above a node that could not be decoded. */
     public boolean isUnreadable(Path node) {
-        return foreign.stream().anyMatch(one -> one.rule().equals(UNREADABLE) && Nodes.isWithin(node, one.path()));
+        return foreign.stream()
+                .anyMatch(one -> one.rule().equals(UNREADABLE)
+                        ? Nodes.isWithin(node, one.path())
+                        : hasUnfitKey(node, one.path()));
+    }
+
+    /** An entry whose key does not fit is reported at its list, and may be any of ours. */
+    private static boolean hasUnfitKey(Path node, Path unfit) {
+        return Stream.iterate(node, path -> !path.isRoot(), Path::parent)
+                .filter(entry -> !entry.elements().getLast().keys().isEmpty())
+                .anyMatch(entry -> unfit.equals(Nodes.list(entry))
+                        || entry.elements().getLast().keys().keySet().stream()
+                                .anyMatch(key -> unfit.equals(Nodes.list(entry).child(key))));
     }
 
     /** Whether the device has a value at a node that its type does not take. */

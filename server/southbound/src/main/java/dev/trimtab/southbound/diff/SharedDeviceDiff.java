@@ -81,6 +81,7 @@ public final class SharedDeviceDiff {
         for (Path place : places) {
             add(place);
         }
+        unwanted.addAll(hashesOfDeleted(basis.memory()));
         cleared.stream()
                 .flatMap(path -> Nodes.at(intended, path).stream())
                 .map(leafList -> Updates.of(leafList.instance(), leafList.node()))
@@ -141,11 +142,7 @@ public final class SharedDeviceDiff {
     /** A password that is never shown may have its hash in a leaf beside it. */
     private boolean hasItsHash(Path leaf, DeviceMemory memory, PresentTree present) {
         Optional<String> shown = present.json(intended.model(), leaf);
-        List<Path> beside = memory.within(leaf.parent()).stream()
-                .filter(fact -> fact.kind() == DeviceMemory.Kind.ADDED
-                        && fact.path().elements().getLast().name().matches(".*(hash|crypt).*"))
-                .map(DeviceMemory.Fact::path)
-                .toList();
+        List<Path> beside = hashesBeside(leaf, memory);
         return memory.knows(DeviceMemory.Kind.HASHED, leaf, shown.orElse(null))
                 && (shown.isPresent()
                         || (!beside.isEmpty()
@@ -155,6 +152,36 @@ public final class SharedDeviceDiff {
                                                 hash,
                                                 present.json(intended.model(), hash)
                                                         .orElse(null)))));
+    }
+
+    private static List<Path> hashesBeside(Path password, DeviceMemory memory) {
+        return memory.within(password.parent()).stream()
+                .filter(fact -> fact.kind() == DeviceMemory.Kind.ADDED)
+                .map(DeviceMemory.Fact::path)
+                .filter(path -> path.parent().equals(password.parent())
+                        && path.elements().getLast().name().matches(".*(hash|crypt).*"))
+                .toList();
+    }
+
+    /** Without its hash, a deleted password would go on working. */
+    private List<Path> hashesOfDeleted(DeviceMemory memory) throws BackendUnavailableException {
+        List<Path> hashes = deletes.paths().stream()
+                .filter(path -> memory.knows(DeviceMemory.Kind.HASHED, path, null)
+                        && Nodes.at(intended, path).isEmpty())
+                .flatMap(password -> hashesBeside(password, memory).stream())
+                .filter(hash -> Nodes.at(intended, hash).isEmpty())
+                .toList();
+        try {
+            PresentTree present = device.at(hashes, intended);
+            return hashes.stream()
+                    .filter(hash -> memory.knows(
+                            DeviceMemory.Kind.ADDED,
+                            hash,
+                            present.json(intended.model(), hash).orElse(null)))
+                    .toList();
+        } catch (BackendRefusedException _) {
+            return List.of();
+        }
     }
 
     /** What others have added at strict paths. A leaf-list loses their values by being written. */

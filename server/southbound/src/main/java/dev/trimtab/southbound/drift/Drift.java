@@ -4,7 +4,6 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -17,6 +16,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,10 +31,10 @@ import java.util.stream.Collectors;
  * @param edits what would lead the backend back, at most {@value #EDITS_MAX}
  * @param count how many differences there are, listed or not
  * @param unfit differences at an adapter's systems that the model cannot hold: they are shown, and never adopted
- * @param leftovers the paths of the deletes that remove what a late Set has left, or what the device has kept. They are never adopted
+ * @param leftovers the paths of the edits that are never adopted: what a late Set has left, and the masks and hashes of passwords
  * @param additions what others have added inside our entries and ordered lists, where that is no drift; at most {@value #EDITS_MAX}
  * @param unknown the nodes that the device does not show, or whose values cannot be read; as many
- * @param orders the device's entries of each ordered list in which one of the edits deletes an entry
+ * @param orders the device's entries of each ordered list that one of the edits is about
  */
 public record Drift(
         Instant checked,
@@ -61,8 +62,8 @@ public record Drift(
     }
 
     /**
-     * The operations that adopt the drift. Nodes that changed since the comparison stay as they are, and so does the order of our
-     * entries. An added entry keeps its place among them.
+     * The operations that adopt the drift. Nodes that changed since the comparison stay as they are. The entries of an
+     * ordered list come to the device's order.
      *
      * @param now the configuration of the target
      * @param chosen those of the edits that are to be taken over
@@ -71,27 +72,30 @@ public record Drift(
         TargetId target = now.target();
         List<Operation> operations = new ArrayList<>();
         Map<Path, String> added = new HashMap<>();
+        Set<Path> lists = new HashSet<>();
         for (Edit edit : chosen) {
             Instance at = PathResolver.resolve(now.model(), edit.path());
             String present = edit.before();
-            if (isOrder(at) || !isAsGiven(edit, at, now)) {
+            if (leftovers.contains(at.path()) || !isAsGiven(edit, at, now)) {
                 continue;
             }
-            if (present == null) {
+            if (isOrder(at)) {
+                lists.add(at.path());
+            } else if (present == null) {
                 operations.add(new Operation.Delete(target, edit.path()));
             } else if (at.isEntry() && edit instanceof Edit.Delete && orders.containsKey(Nodes.list(at.path()))) {
                 added.put(at.path(), present);
+                lists.add(Nodes.list(at.path()));
             } else {
                 operations.add(replace(target, edit.path(), present));
             }
         }
         // Inner lists come last, so that the list around them does not overwrite them.
-        added.keySet().stream()
-                .map(Nodes::list)
-                .distinct()
+        lists.stream()
+                .filter(orders::containsKey)
                 .sorted(Comparator.comparingInt((Path list) -> list.elements().size())
                         .reversed())
-                .forEach(list -> operations.addFirst(replace(target, list, withAdded(now, list, added))));
+                .forEach(list -> operations.addFirst(replace(target, list, inDeviceOrder(now, list, added))));
         return operations;
     }
 
@@ -99,30 +103,33 @@ public record Drift(
         return new Operation.Replace(target, path, new Value.Json(json.getBytes(StandardCharsets.UTF_8), true));
     }
 
-    /** An ordered list in which each added entry stands behind the one that it follows on the device. */
-    private String withAdded(TargetSnapshot now, Path list, Map<Path, String> added) {
-        Map<Path, String> json = new HashMap<>(added);
-        List<Path> order = new ArrayList<>();
-        for (Match ours : Nodes.at(now, list)) {
-            order.add(ours.instance().path());
-            json.put(ours.instance().path(), JsonWriter.text(ours.instance().schema(), ours.node()));
-        }
-        int next = 0;
-        for (Path entry : orders.getOrDefault(list, List.of())) {
-            if (added.containsKey(entry)) {
-                order.add(next++, entry);
-            } else if (json.containsKey(entry)) {
-                next = order.indexOf(entry) + 1;
+    /** Our entries and the added ones. One that the device does not show stays behind the one that it follows here. */
+    private String inDeviceOrder(TargetSnapshot now, Path list, Map<Path, String> added) {
+        Map<Path, String> ours = new LinkedHashMap<>();
+        Nodes.at(now, list)
+                .forEach(entry -> ours.put(
+                        entry.instance().path(),
+                        JsonWriter.text(entry.instance().schema(), entry.node())));
+        List<Path> order = new ArrayList<>(orders.getOrDefault(list, List.of()));
+        order.removeIf(entry -> !ours.containsKey(entry) && !added.containsKey(entry));
+        Set<Path> shown = Set.copyOf(order);
+        Path previous = null;
+        for (Path entry : ours.keySet()) {
+            if (!shown.contains(entry)) {
+                order.add(order.indexOf(previous) + 1, entry);
             }
+            previous = entry;
         }
-        return order.stream().map(json::get).collect(Collectors.joining(",", "[", "]"));
+        return order.stream()
+                .map(entry -> ours.getOrDefault(entry, added.get(entry)))
+                .collect(Collectors.joining(",", "[", "]"));
     }
 
     private boolean isAsGiven(Edit edit, Instance at, TargetSnapshot now) {
         Optional<String> configured = now.read(at.id()).map(node -> JsonWriter.text(at.schema(), node));
         return edit instanceof Edit.Put put
                 ? configured.equals(Optional.of(put.json()))
-                : !leftovers.contains(at.path()) && configured.isEmpty() && isEntryConfigured(at.path(), now);
+                : configured.isEmpty() && isEntryConfigured(at.path(), now);
     }
 
     /** An addition does not bring back a list entry that was deleted since. */

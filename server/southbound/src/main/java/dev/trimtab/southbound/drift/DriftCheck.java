@@ -6,6 +6,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
@@ -16,6 +17,7 @@ import dev.trimtab.southbound.diff.Additions;
 import dev.trimtab.southbound.diff.Comparison;
 import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.DeviceReads;
+import dev.trimtab.southbound.diff.HashedLeaves;
 import dev.trimtab.southbound.diff.KeptNodes;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.OwnedList;
@@ -50,6 +52,7 @@ final class DriftCheck {
      * @param leftovers see {@link Drift#leftovers}
      * @param additions see {@link Drift#additions}
      * @param unknown see {@link Drift#unknown}
+     * @param kept the paths of the nodes that the device has kept although it confirmed their delete
      * @param orders see {@link Drift#orders}
      * @param hasLostMost whether it lacks most of what it was given
      * @param isUnderstood see {@link PresentTree#isUnderstood}
@@ -60,6 +63,7 @@ final class DriftCheck {
             Set<Path> leftovers,
             List<Edit> additions,
             List<Path> unknown,
+            Set<Path> kept,
             Map<Path, List<Path>> orders,
             boolean hasLostMost,
             boolean isUnderstood) {}
@@ -110,7 +114,7 @@ final class DriftCheck {
         check.edits.addAll(kept);
         check.addAdditions(new Additions(given.model(), ours, present, backend.readsExactly()).at(Path.ROOT));
         Set<Path> leftovers = check.addLeftovers(comparison, late);
-        kept.forEach(delete -> leftovers.add(delete.path()));
+        leftovers.addAll(check.withoutPasswords(new HashedLeaves(backend.habits(), check.settings)));
         check.forgetShown();
         return new Found(
                 check.edits,
@@ -118,6 +122,7 @@ final class DriftCheck {
                 leftovers,
                 check.additions,
                 check.unknown,
+                kept.stream().map(Edit::path).collect(Collectors.toSet()),
                 check.orders(),
                 comparison.losesMost(check.edits),
                 present.isUnderstood());
@@ -154,11 +159,31 @@ final class DriftCheck {
         return paths;
     }
 
+    /** An adopted mask or hash would be written as the password. Takes masks out of added entries, and gives the leaves that must not be adopted. */
+    private List<Path> withoutPasswords(HashedLeaves hashed) {
+        if (edits.isEmpty()) {
+            return List.of();
+        }
+        PresentTree open = hashed.withoutMasks(given.model(), present);
+        edits.replaceAll(edit -> edit instanceof Edit.Delete
+                        && Nodes.isEntity(PathResolver.logged(given.model(), edit.path()))
+                ? new Edit.Delete(
+                        edit.path(), open.json(given.model(), edit.path()).orElse("{}"))
+                : edit);
+        return edits.stream()
+                .filter(edit ->
+                        edit.before() != null && hashed.contains(PathResolver.logged(given.model(), edit.path())))
+                .map(Edit::path)
+                .filter(leaf -> open.json(given.model(), leaf).isEmpty()
+                        || !memory.within(leaf).isEmpty())
+                .toList();
+    }
+
     private Map<Path, List<Path>> orders() {
         return edits.stream()
-                .filter(Edit.Delete.class::isInstance)
                 .map(edit -> PathResolver.logged(given.model(), edit.path()))
-                .filter(at -> at.isEntry() && at.schema().orderedByUser())
+                .filter(at -> at.schema().kind() == SchemaNode.Kind.LIST
+                        && at.schema().orderedByUser())
                 .map(at -> Nodes.list(at.path()))
                 .distinct()
                 .collect(Collectors.toMap(

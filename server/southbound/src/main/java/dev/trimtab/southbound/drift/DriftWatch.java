@@ -338,7 +338,10 @@ public final class DriftWatch implements Controller {
                 .log("the backend differs from its configuration");
         switch (policy) {
             case CORRECT -> {
-                if (resend(isNew)) {
+                // A value that comes back after each delete may be the device's own.
+                boolean isOnlyKept = compared.unfit().isEmpty()
+                        && edits.stream().map(Edit::path).allMatch(compared.kept()::contains);
+                if ((isNew || !isOnlyKept) && resend(isNew)) {
                     return SOON;
                 }
             }
@@ -351,7 +354,7 @@ public final class DriftWatch implements Controller {
                             .problem(
                                     "the backend has lost most of its configuration; that is only taken over on request");
                 } else {
-                    adopt(drift);
+                    adopt(drift, compared.kept());
                 }
             }
             case REPORT -> {
@@ -368,10 +371,15 @@ public final class DriftWatch implements Controller {
                 .collect(Collectors.toSet());
     }
 
-    private void adopt(Drift drift) {
+    /** What a user has deleted returns only on request. */
+    private void adopt(Drift drift, Set<Path> kept) {
         try {
             TargetSnapshot now = context.targets().require(target).snapshot();
-            List<Operation> operations = drift.adoption(now, drift.edits());
+            List<Operation> operations = drift.adoption(
+                    now,
+                    drift.edits().stream()
+                            .filter(edit -> !kept.contains(edit.path()))
+                            .toList());
             if (!operations.isEmpty()) {
                 act();
                 adoption.commit(target, now.revision(), operations);

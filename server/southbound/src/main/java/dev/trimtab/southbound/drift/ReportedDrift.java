@@ -40,7 +40,8 @@ final class ReportedDrift {
             }
         }
         boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
-        return new DriftCheck.Found(edits, unfit, Set.of(), List.of(), List.of(), Map.of(), hasLostMost, true);
+        return new DriftCheck.Found(
+                edits, unfit, Set.of(), List.of(), List.of(), Set.of(), Map.of(), hasLostMost, true);
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {

@@ -74,7 +74,7 @@ final class ChangeSender {
             attempt.end(outcome);
         }
         if (before != null) {
-            boolean hadHidden = plan.places().stream().anyMatch(context.memory()::hidesPartOf);
+            boolean hadDoubts = plan.places().stream().anyMatch(context.memory()::hasDoubtsAbout);
             Evidence evidence = readBack.after(intended, plan, before);
             state.evidence = evidence;
             if (evidence.status() == TargetResult.Status.DIFFERS) {
@@ -82,7 +82,7 @@ final class ChangeSender {
             }
             if (evidence.status() == TargetResult.Status.DIFFERS
                     || !evidence.unknown().isEmpty()
-                    || hadHidden) {
+                    || hadDoubts) {
                 state.unverified = evidence.unknown().isEmpty()
                         ? BackendState.UNCOMPARED
                         : StateReport.notShown(evidence.unknown());

@@ -12,6 +12,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -25,6 +26,7 @@ import dev.trimtab.southbound.diff.DeviceMemory.Kind;
 import dev.trimtab.southbound.diff.DeviceReads;
 import dev.trimtab.southbound.diff.HashedLeaves;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.OwnDeletes;
 import dev.trimtab.southbound.diff.PresentTree;
 import dev.trimtab.southbound.diff.SharedLeafLists;
 import dev.trimtab.southbound.diff.StaleNodes;
@@ -177,8 +179,10 @@ final class ReadBack {
         kept(plan, present, comparison).forEach(path -> {
             kept.put(path, LeftBehind.KEPT);
             if (hasOurValues(path, plan, comparison)) {
-                facts.add(Fact.of(
-                        Kind.KEPT, path, present.json(intended.model(), path).orElse(null)));
+                // The leaves have facts of their own, in case somebody adds to the entry.
+                Stream.concat(Stream.of(path), plan.from().stream().flatMap(old -> removableLeaves(old, path)))
+                        .forEach(node -> present.json(intended.model(), node)
+                                .ifPresent(shown -> facts.add(Fact.of(Kind.KEPT, node, shown))));
             }
         });
         List<Path> differing = new ArrayList<>();
@@ -222,10 +226,25 @@ final class ReadBack {
                 .noneMatch(old ->
                         JsonWriter.text(old.instance().schema(), old.node()).equals(edit.json()));
         return shown != null
-                && !HashedLeaves.isMask(shown)
+                && HashedLeaves.mayBeHash(shown)
                 && (isNew
                         ? memory.knows(Kind.HASHED, edit.path(), shown)
                         : memory.knows(Kind.STALE, edit.path(), shown + edit.json()));
+    }
+
+    private static Stream<Path> removableLeaves(TargetSnapshot old, Path top) {
+        return Nodes.at(old, top).stream().flatMap(node -> {
+            SchemaNode schema = node.instance().schema();
+            if (!Nodes.isValue(schema) && !node.instance().path().hasWildcard()) {
+                return removableLeaves(old, node.instance().path().child(PathElement.ANY));
+            }
+            return schema.kind() == SchemaNode.Kind.LEAF
+                            && !schema.isKey()
+                            && !schema.mandatory()
+                            && !OwnDeletes.repeatsKey(node)
+                    ? Stream.of(node.instance().path())
+                    : Stream.empty();
+        });
     }
 
     /** A physical port comes back after each delete, but with nothing of ours that it could do without. */
@@ -234,7 +253,12 @@ final class ReadBack {
                 || plan.from().stream()
                         .anyMatch(old -> Nodes.at(old, deleted).stream()
                                 .flatMap(node -> comparison.leftovers(old, node))
-                                .anyMatch(left -> !left.instance().schema().mandatory()));
+                                .anyMatch(left -> !left.instance().schema().mandatory()
+                                        && Nodes.leaves(left.node())
+                                                > left.instance()
+                                                        .schema()
+                                                        .keys()
+                                                        .size()));
     }
 
     /** A device that still shows our earlier value has not hashed the new one. */

@@ -362,7 +362,7 @@ public final class Reconciler implements Runnable {
 
     private void noteUnanswered(TargetSnapshot intended, Backlog.Waiting waiting, BackendUnavailableException failure) {
         try {
-            if (failure.isUnanswered()
+            if ((failure.isUnanswered() || backend.session() != session)
                     && state.isSendingToDevice
                     && TimedCommit.deadline(context, intended).isEmpty()) {
                 setAside.unanswered(intended, waiting.steps(), reason(failure));

@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 public final class DenyCheck {
     private static final Logger log = LoggerFactory.getLogger(DenyCheck.class);
 
+    private static final String NO_PATH = "is no path; check that no list has a key twice";
+
     private final ServedModel system;
     private final CatalogList roles;
     private final Supplier<Collection<ServedModel>> models;
@@ -73,6 +75,16 @@ public final class DenyCheck {
             List<RolePermission> role = RolePermission.of(roles, key, root);
             List<RolePermission> old = RolePermission.of(roles, key, before);
             for (RolePermission permission : role) {
+                permission.values("allow").stream()
+                        .filter(allow -> RolePermission.path(allow).isEmpty()
+                                && old.stream()
+                                        .noneMatch(one -> one.values("allow").contains(allow)))
+                        .forEach(allow -> violations.add(new Violation(
+                                permission.entry().child("allow"),
+                                "allow",
+                                allow,
+                                "'" + allow + "' " + NO_PATH,
+                                null)));
                 for (String deny : permission.values("deny")) {
                     newFault(deny, permission, role, old)
                             .map(reason -> new Violation(
@@ -96,7 +108,7 @@ public final class DenyCheck {
                 .findFirst();
         Path path = RolePermission.path(deny).orElse(null);
         if (path == null) {
-            return Optional.of("is no path").filter(_ -> stored.isEmpty());
+            return Optional.of(NO_PATH).filter(_ -> stored.isEmpty());
         }
         if (stored.isPresent()) {
             return allowedElsewhere(path, permission, role)
