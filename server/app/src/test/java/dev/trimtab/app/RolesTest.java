@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Roles, bindings and labels of the server's configuration, by the policy that the server comes with. */
-class LeadershipManagerTest {
+class RolesTest {
     private static final String SYSTEM = "/api/v1/targets/system/data?path=/system";
     private static final String SITE = "/aether/v2.1.x/%s/site/%s";
 
@@ -95,6 +95,16 @@ class LeadershipManagerTest {
 
         ok("DELETE", SYSTEM + "/bindings/binding[name=olga]", "");
         assertThat(status("olga", "GET", berlin, "")).isEqualTo(404);
+    }
+
+    @Test
+    void allowThatIsNoPathIsRefused() {
+        Answer answer = server.send("PATCH", SYSTEM + "/roles", """
+            {'role': [{'name': 'twice', 'permission': [{'name': 'p', 'action': ['read'], 'target': ['acme'],
+              'allow': ['/site[site-id=a][site-id=b]']}]}]}""");
+
+        assertThat(answer.status()).isEqualTo(422);
+        assertThat(answer.body().toString()).contains("a key twice");
     }
 
     @Test
