@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Numbering;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -19,7 +20,9 @@ import dev.trimtab.southbound.reconcile.SentRevisions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks an adapter what a change would do, and a shared device what it would lose from the lists that services own. Thread-safe. */
 record Previewer(String name, Backend backend, SentRevisions held, Numbering revisions) {
@@ -36,15 +39,24 @@ record Previewer(String name, Backend backend, SentRevisions held, Numbering rev
             PresentTree device =
                     new DeviceReads(backend).at(List.copyOf(change.ownedLists().keySet()), present);
             String text = change.ownedLists().entrySet().stream()
-                    .flatMap(list -> new OwnedList(present.model(), list.getKey(), device, backend.readsExactly())
-                            .deletes(member -> list.getValue().contains(member.name())).stream())
-                    .map(edit -> "- " + edit.path() + " " + edit.before() + "\n")
+                    .flatMap(list -> lines(
+                            new OwnedList(present.model(), list.getKey(), device, backend.readsExactly()),
+                            member -> list.getValue().contains(member.name())))
                     .sorted()
                     .collect(Collectors.joining());
             return text.isEmpty() ? List.of() : List.of(new BackendPreview(name, "", Outcome.CHANGE, text));
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return unknown("the device does not tell what it has in the lists that a service owns: " + e.getMessage());
         }
+    }
+
+    private static Stream<String> lines(OwnedList list, Predicate<NodeKey> stays) {
+        return Stream.concat(
+                list.deletes(stays).stream().map(edit -> "- " + edit.path() + " " + edit.before() + "\n"),
+                list.unreadable().stream()
+                        .filter(entry -> !stays.test(NodeKey.of(entry)))
+                        .map(entry ->
+                                "! " + entry + " cannot be removed: it has nodes that the model does not know\n"));
     }
 
     /** @param change of a dry run; its edits build on the revision before its own */

@@ -8,6 +8,8 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Violation;
@@ -45,15 +47,61 @@ final class ListOnDevice {
         return entries.containsKey(entry);
     }
 
-    /** How many of the first entries the device has in this order, ignoring other entries between them. */
-    int inPlace(List<Match> wanted) {
+    Set<Path> paths() {
+        return entries.keySet();
+    }
+
+    /** The entries that are configuration, and no mere state. */
+    List<Match> configured(boolean isExact) {
+        return entries.values().stream()
+                .filter(entry -> present.configures(entry.instance(), isExact))
+                .toList();
+    }
+
+    /** How many of the first entries the device has in this order, ignoring other entries between them and those that are deleted. */
+    int inPlace(List<Match> wanted, Set<Path> deleted) {
         int count = 0;
         for (Path entry : entries.keySet()) {
-            if (count < wanted.size() && wanted.get(count).instance().path().equals(entry)) {
+            if (count < wanted.size()
+                    && wanted.get(count).instance().path().equals(entry)
+                    && !deleted.contains(entry)) {
                 count++;
             }
         }
         return count;
+    }
+
+    /**
+     * An entry of others as it is appended again.
+     *
+     * @param deletes of the change; some may be of our values in it
+     * @throws BackendRefusedException if it could not be written as it is
+     */
+    Match copy(Match entry, Set<Path> deletes) throws BackendRefusedException {
+        Instance at = entry.instance();
+        requireKnown(at.path());
+        if (at.path().hasWildcard() || at.schema().hasSecrets()) {
+            throw cannotMove(list, at.path() + " cannot be written again as the device has it");
+        }
+        List<Edit> inside = deletes.stream()
+                .filter(at.path()::contains)
+                .<Edit>map(path -> new Edit.Delete(path, ""))
+                .toList();
+        return inside.isEmpty()
+                ? entry
+                : new Match(
+                        at,
+                        TreeEdits.applied(present.tree(), model, inside)
+                                .readNode(at.id())
+                                .orElseThrow());
+    }
+
+    private void requireKnown(Path entry) throws BackendRefusedException {
+        for (Violation unknown : present.foreign()) {
+            if (entry.contains(unknown.path())) {
+                throw cannotMove(list, "the model does not know " + unknown.path() + " in its entries");
+            }
+        }
     }
 
     /**
@@ -64,11 +112,7 @@ final class ListOnDevice {
      * @throws BackendRefusedException if the entry has nodes that the model does not know
      */
     List<Update> ofOthers(Path entry, List<TargetSnapshot> ours, Set<Path> unwanted) throws BackendRefusedException {
-        for (Violation unknown : present.foreign()) {
-            if (entry.contains(unknown.path())) {
-                throw cannotMove(list, "the model does not know " + unknown.path() + " in its entries");
-            }
-        }
+        requireKnown(entry);
         List<Update> updates = new ArrayList<>();
         collect(requireNonNull(entries.get(entry)), ours, unwanted, updates);
         return updates;

@@ -28,9 +28,22 @@ public record OwnedList(LoadedModel model, Path path, PresentTree present, boole
                             && (at.isEntry()
                                     ? present.configures(at, isExact)
                                     : !Nodes.isDefault(at.schema(), found.node()))
-                            && present.foreign().stream().noneMatch(unread -> Nodes.overlap(unread.path(), at.path()));
+                            && isWhole(at);
                 })
                 .toList();
+    }
+
+    /** The entries that cannot be removed, because they have nodes that could not be read. */
+    public List<Path> unreadable() {
+        return PathResolver.expand(model, path, present.root()).stream()
+                .map(Match::instance)
+                .filter(at -> at.isEntry() && present.configures(at, isExact) && !isWhole(at))
+                .map(Instance::path)
+                .toList();
+    }
+
+    private boolean isWhole(Instance member) {
+        return present.foreign().stream().noneMatch(unread -> Nodes.overlap(unread.path(), member.path()));
     }
 
     /** The same without some members. Of a leaf-list it gives the other values. */

@@ -9,6 +9,7 @@ import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -32,9 +33,11 @@ final class OwnedListChanges {
     private final Basis basis;
     private final TargetSnapshot intended;
     private final Map<NodeKey, Saved> values;
+    private final PriorPositions positions;
 
     /** @param values what is saved already; it is added to */
-    OwnedListChanges(Basis basis, TargetSnapshot intended, Map<NodeKey, Saved> values) {
+    OwnedListChanges(Basis basis, TargetSnapshot intended, Map<NodeKey, Saved> values, PriorPositions positions) {
+        this.positions = positions;
         this.basis = basis;
         this.intended = intended;
         this.values = values;
@@ -54,7 +57,7 @@ final class OwnedListChanges {
     }
 
     /** Nothing is removed if the device does not tell. */
-    void find(List<Path> places, DeviceReads device) throws BackendUnavailableException {
+    void find(List<Path> places, DeviceReads device) throws BackendRefusedException, BackendUnavailableException {
         List<Path> lists = concerned(places)
                 .map(NodeKey::path)
                 .filter(list -> Nodes.isKnown(intended.model(), list))
@@ -62,11 +65,14 @@ final class OwnedListChanges {
         if (lists.isEmpty()) {
             return;
         }
+        PresentTree present;
         try {
-            PresentTree present = device.at(lists, intended);
-            lists.forEach(list -> add(new OwnedList(intended.model(), list, present, device.areExact())));
+            present = device.at(lists, intended);
         } catch (BackendRefusedException _) {
-            // The change is sent all the same.
+            return; // the change is sent all the same
+        }
+        for (Path list : lists) {
+            add(new OwnedList(intended.model(), list, present, device.areExact()), places.contains(Path.ROOT));
         }
     }
 
@@ -81,13 +87,60 @@ final class OwnedListChanges {
         return Stream.concat(fresh, places.stream().flatMap(now::listsAround)).distinct();
     }
 
-    /** A member that the instance wants too is saved as well: it may drop it later. */
-    private void add(OwnedList list) {
+    /**
+     * A member that the instance wants too is saved as well: it may drop it later.
+     *
+     * @param isWhole whether all is sent. That corrects drift, and what it removes from a list that was cleared before does not return
+     */
+    private void add(OwnedList list, boolean isWhole) throws BackendRefusedException {
         Predicate<NodeKey> isWanted = member -> Nodes.has(intended, member);
         Predicate<NodeKey> wasSent = member -> basis.sent().stream().anyMatch(one -> Nodes.has(one, member));
-        list.without(basis.isFirst() ? wasSent.or(isWanted) : wasSent).forEach(this::save);
+        Predicate<NodeKey> isOurs = basis.isFirst() ? wasSent.or(isWanted) : wasSent;
+        boolean wasCleared = wasCleared(NodeKey.of(list.path()));
+        if (UserOrder.isList(PathResolver.resolve(intended.model(), list.path()))) {
+            requireRemovable(list, isWanted, wasSent);
+            if (!wasCleared) {
+                positions.note(
+                        list.members().stream()
+                                .map(one -> one.instance().path())
+                                .toList(),
+                        entry -> !isOurs.test(NodeKey.of(entry)),
+                        entry -> wasSent.or(isWanted).test(NodeKey.of(entry)));
+            }
+        }
+        if (!(wasCleared && isWhole)) {
+            list.without(isOurs).forEach(this::save);
+        }
         list.without(isWanted.or(member -> wasSent.test(member) && !values.containsKey(member)))
                 .forEach(other -> unwanted.add(other.instance().path()));
+    }
+
+    private boolean wasCleared(NodeKey list) {
+        return values.values().stream()
+                        .anyMatch(saved ->
+                                saved.cover() == Cover.SERVICE && saved.causes().contains(list))
+                || basis.confirmed()
+                        .flatMap(OwnedListChanges::claims)
+                        .filter(before -> before.ownsList(list))
+                        .isPresent();
+    }
+
+    /** An entry that stays would stand before the owner's new ones, and before all that return. */
+    private void requireRemovable(OwnedList list, Predicate<NodeKey> isWanted, Predicate<NodeKey> wasSent)
+            throws BackendRefusedException {
+        for (Path entry : list.unreadable()) {
+            if (!isWanted.or(wasSent).test(NodeKey.of(entry))
+                    && (!list.without(isWanted).isEmpty()
+                            || Nodes.at(intended, list.path()).stream()
+                                    .anyMatch(ours -> list.present()
+                                            .tree()
+                                            .readNode(ours.instance().id())
+                                            .isEmpty()))) {
+                throw new BackendRefusedException("a service owns " + list.path() + ", but " + entry
+                        + " cannot be removed: it has nodes that the model does not know, so it could not return."
+                        + " Delete it on the device, or add those nodes to the model");
+            }
+        }
     }
 
     private void save(Match found) {

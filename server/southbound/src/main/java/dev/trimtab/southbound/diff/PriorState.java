@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.diff;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.trimtab.claims.Claims;
@@ -38,7 +40,7 @@ final class PriorState {
     private final OwnedListChanges owned;
 
     /** Brings the stored values up to the change at some places. It blocks. */
-    PriorState(Basis basis, TargetSnapshot intended, List<Path> places, DeviceReads device)
+    PriorState(Basis basis, TargetSnapshot intended, List<Path> places, DeviceReads device, PriorPositions positions)
             throws BackendRefusedException, BackendUnavailableException {
         this.sent = basis.sent();
         this.claims = basis.claims();
@@ -47,32 +49,26 @@ final class PriorState {
         this.values = new LinkedHashMap<>(basis.isFirst() ? Map.of() : stored);
         forget(Maps.filterEntries(
                 values, one -> one.getValue().cover() == Cover.NOTHING && !wasSentOver(one.getKey(), one.getValue())));
-        this.owned = new OwnedListChanges(basis, intended, values);
+        this.owned = new OwnedListChanges(basis, intended, values, positions);
         owned.find(places, device);
         if (!basis.isFirst()) {
             new PriorReader(basis, intended, device, values).save(places);
         }
         forget(Maps.filterEntries(values, one -> isOver(one.getKey(), one.getValue())));
         values.replaceAll((node, saved) -> saved.with(cover(node, saved)));
+        positions.write();
         if (!values.equals(stored)) {
             basis.prior().write(values);
         }
     }
 
-    /** What others have in owned lists. Also our entries of an ordered one that is restored, so that all come back in their order. */
+    /** What others have in owned lists. Also our own versions of the entries that are restored to an ordered one. */
     Set<Path> unwanted() {
         Set<Path> paths = new LinkedHashSet<>(owned.unwanted);
-        values.forEach((node, saved) -> {
-            if (saved.cover() == Cover.NOTHING
-                    && OwnedListChanges.isOfOwnedList(node, saved)
-                    && decode(intended.model(), node, saved)
-                            .filter(one -> one.instance().isEntry()
-                                    && one.instance().schema().orderedByUser())
-                            .isPresent()
-                    && sent.stream().anyMatch(one -> Nodes.has(one, node))) {
-                paths.add(node.path());
-            }
-        });
+        restoredEntries().values().stream()
+                .map(entry -> entry.instance().path())
+                .filter(entry -> sent.stream().anyMatch(one -> Nodes.has(one, NodeKey.of(entry))))
+                .forEach(paths::add);
         return paths;
     }
 
@@ -92,6 +88,19 @@ final class PriorState {
                 .sorted(Comparator.comparingInt(
                         saved -> saved.instance().path().elements().size()))
                 .toList();
+    }
+
+    /** The entries that return to the ordered lists whose owner has gone, by list and in their order. */
+    ListMultimap<Path, Match> restoredEntries() {
+        ListMultimap<Path, Match> lists = LinkedListMultimap.create();
+        values.forEach((node, saved) -> {
+            if (saved.cover() == Cover.NOTHING && OwnedListChanges.isOfOwnedList(node, saved)) {
+                decode(intended.model(), node, saved)
+                        .filter(one -> UserOrder.isEntry(one.instance()))
+                        .ifPresent(one -> lists.put(Nodes.list(one.instance().path()), one));
+            }
+        });
+        return lists;
     }
 
     /** Empty if it has no value of its own, or does not fit the model since a migration. */

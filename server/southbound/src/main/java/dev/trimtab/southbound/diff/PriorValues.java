@@ -27,10 +27,12 @@ public final class PriorValues {
     private static final Codec<Map<NodeKey, Saved>> CODEC = Codec.json(PriorValues::encode, (_, json) -> decode(json));
 
     private final Table<Map<NodeKey, Saved>> table;
+    private final RecordStore store;
     private final String id;
 
     public PriorValues(RecordStore store, BackendId backend) {
         this.table = table(store);
+        this.store = store;
         this.id = backend.toString();
     }
 
@@ -71,15 +73,25 @@ public final class PriorValues {
 
     /** Deletes those of a removed target. */
     public static void remove(RecordStore store, TargetId target) {
-        Table<Map<NodeKey, Saved>> table = table(store);
-        rows(table, target).forEach(row -> table.remove(row.id()));
+        for (Table<?> table : List.of(table(store), PriorPositions.table(store))) {
+            rows(table, target).forEach(row -> table.remove(row.id()));
+        }
     }
 
     Map<NodeKey, Saved> read() {
         return table.get(id).orElse(Map.of());
     }
 
+    PriorPositions positions() {
+        return new PriorPositions(store, id);
+    }
+
     void write(Map<NodeKey, Saved> values) throws BackendRefusedException, BackendUnavailableException {
+        write(table, id, values);
+    }
+
+    static <K, V> void write(Table<Map<K, V>> table, String id, Map<K, V> values)
+            throws BackendRefusedException, BackendUnavailableException {
         try {
             table.update(id, _ -> Optional.of(values).filter(all -> !all.isEmpty()));
         } catch (FailureException e) {
@@ -96,7 +108,7 @@ public final class PriorValues {
         return new Table<>(store, "services/prior/", CODEC);
     }
 
-    private static Stream<Table.Row<Map<NodeKey, Saved>>> rows(Table<Map<NodeKey, Saved>> table, TargetId target) {
+    private static <T> Stream<Table.Row<T>> rows(Table<T> table, TargetId target) {
         return Stream.concat(table.find(target.value()).stream(), table.rows(target + "/").stream());
     }
 

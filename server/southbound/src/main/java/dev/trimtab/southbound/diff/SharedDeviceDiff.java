@@ -15,6 +15,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,17 @@ public final class SharedDeviceDiff {
     /** Where owned lists lose what others have in them. */
     private final Set<Path> cleared;
 
+    /** All that goes, but for the entries that move. */
+    private final Set<Path> deleted = new LinkedHashSet<>();
+
+    private final ServiceLists serviceLists;
+
+    /** The ordered lists that are sent already. */
+    private final Set<Path> sentLists = new HashSet<>();
+
+    /** The entries of others that are restored at their position. */
+    private final Set<Path> appended = new HashSet<>();
+
     private final List<Path> moved = new ArrayList<>();
     private final List<Update> updates = new ArrayList<>();
 
@@ -64,7 +76,9 @@ public final class SharedDeviceDiff {
             throws BackendRefusedException, BackendUnavailableException {
         this.device = device;
         this.places = places;
-        var prior = new PriorState(basis, intended, places, device);
+        PriorPositions positions = basis.prior().positions();
+        var prior = new PriorState(basis, intended, places, device, positions);
+        this.serviceLists = new ServiceLists(basis, intended, device, positions, prior.restoredEntries());
         this.restored = prior.restored();
         var leafLists = new SharedLeafLists(device, held, prior.released());
         this.held = held;
@@ -79,8 +93,19 @@ public final class SharedDeviceDiff {
         this.hasHeld = hasHeld;
         this.deletes = new OwnDeletes(device, basis, held, this.intended, leafLists, prior.released());
         for (Path place : places) {
+            deletes.add(place);
+        }
+        deleted.addAll(deletes.paths());
+        deleted.addAll(unwanted);
+        for (Path place : places) {
             add(place);
         }
+        for (Path list : serviceLists.restored().keySet()) {
+            if (!sentLists.contains(list) && !ChangedPaths.isWithin(list, Set.copyOf(moved))) {
+                sendList(PathResolver.resolve(intended.model(), list));
+            }
+        }
+        serviceLists.noteLeaving(deleted);
         unwanted.addAll(hashesOfDeleted(basis.memory()));
         cleared.stream()
                 .flatMap(path -> Nodes.at(intended, path).stream())
@@ -242,8 +267,9 @@ public final class SharedDeviceDiff {
                 Iterables.filter(
                         deletes.rests(),
                         rest -> !cleared.contains(rest.instance().path())),
-                restored)) {
-            boolean isMoved = moved.stream()
+                Iterables.filter(
+                        restored, one -> !appended.contains(one.instance().path())))) {
+            boolean isMoved = Stream.concat(moved.stream(), appended.stream())
                     .anyMatch(entry -> entry.contains(theirs.instance().path()));
             (isMoved ? last : first).add(Updates.of(theirs.instance(), theirs.node()));
         }
@@ -262,8 +288,11 @@ public final class SharedDeviceDiff {
         return Maps.filterKeys(deletes.leftBehind(), path -> !ChangedPaths.isWithin(path, unwanted));
     }
 
+    /** A list that gets entries of others back is sent as a whole. */
     private void add(Path place) throws BackendRefusedException, BackendUnavailableException {
-        deletes.add(place);
+        if (serviceLists.restored().keySet().stream().anyMatch(list -> Nodes.isWithin(place, list))) {
+            return;
+        }
         Instance at = PathResolver.resolve(intended.model(), place);
         Optional<NormalizedNode> node = unwritten.read(at.id());
         if (node.isPresent()) {
@@ -298,7 +327,7 @@ public final class SharedDeviceDiff {
         }
         Set<Path> lists = new LinkedHashSet<>();
         for (Match child : Nodes.below(unwritten, parent.instance())) {
-            if (child.instance().isEntry() && child.instance().schema().orderedByUser()) {
+            if (UserOrder.isEntry(child.instance())) {
                 lists.add(Nodes.list(child.instance().path()));
             } else {
                 sendListsIn(child);
@@ -320,34 +349,63 @@ public final class SharedDeviceDiff {
             updates.add(Updates.ofEntries(list, entries)); // a key whose value is "*" has no path
             return;
         }
-        Optional<ListOnDevice> present =
-                !hasHeld || placesEntries(held, intended, list.path()) ? read(list) : Optional.empty();
-        int inPlace = present.map(one -> one.inPlace(entries)).orElse(entries.size());
-        for (Match entry : Nodes.at(unwritten, list.path()).subList(0, inPlace)) {
-            send(entry);
+        sentLists.add(list.path());
+        boolean isPlaced = !hasHeld
+                || placesEntries(held, intended, list.path())
+                || serviceLists.restored().containsKey(list.path());
+        ListOnDevice present = isPlaced ? read(list, entries).orElse(null) : null;
+        if (present == null) {
+            sendAll(Nodes.at(unwritten, list.path()));
+            return;
         }
-        if (present.isPresent() && inPlace < entries.size()) {
-            append(list, entries.subList(inPlace, entries.size()), present.get());
+
+        List<Match> order = serviceLists.order(list.path(), entries, present, deleted);
+        int inPlace = present.inPlace(order, deleted);
+        sendAll(order.subList(0, inPlace).stream()
+                .flatMap(entry -> Nodes.at(unwritten, entry.instance().path()).stream())
+                .toList());
+        if (inPlace < order.size()) {
+            append(list, order.subList(inPlace, order.size()), present);
         }
     }
 
-    private Optional<ListOnDevice> read(Instance list) throws BackendRefusedException, BackendUnavailableException {
+    private void sendAll(List<Match> entries) throws BackendRefusedException, BackendUnavailableException {
+        for (Match entry : entries) {
+            send(entry);
+        }
+    }
+
+    private Optional<ListOnDevice> read(Instance list, List<Match> entries)
+            throws BackendRefusedException, BackendUnavailableException {
         Optional<PresentTree> present = device.ofList(list, intended);
-        if (present.isEmpty() && held.stream().anyMatch(one -> UserOrder.differs(one, intended, list.path()))) {
+        if (present.isEmpty()
+                && (serviceLists.hasReturning(list.path(), entries)
+                        || held.stream().anyMatch(one -> UserOrder.differs(one, intended, list.path())))) {
             throw ListOnDevice.cannotMove(list.path(), "the device does not tell what its entries hold");
         }
         return present.map(tree -> new ListOnDevice(intended.model(), list.path(), tree));
     }
 
     private void append(Instance list, List<Match> entries, ListOnDevice present) throws BackendRefusedException {
-        updates.add(Updates.ofEntries(list, entries));
+        Set<Path> saved = serviceLists.restored().get(list.path()).stream()
+                .map(entry -> entry.instance().path())
+                .collect(Collectors.toSet());
 
+        List<Match> written = new ArrayList<>();
+        List<Update> inOurs = new ArrayList<>();
         for (Match entry : entries) {
             Path path = entry.instance().path();
-            if (present.has(path)) {
+            boolean isOurs = !Nodes.at(intended, path).isEmpty();
+            written.add(isOurs || saved.contains(path) ? entry : present.copy(entry, deleted));
+            if (saved.contains(path)) {
+                appended.add(path);
+            }
+            if (present.has(path) && !unwanted.contains(path)) {
                 moved.add(path);
-                updates.addAll(present.ofOthers(path, ours(), unwanted));
+                inOurs.addAll(isOurs ? present.ofOthers(path, ours(), unwanted) : List.of());
             }
         }
+        updates.add(Updates.ofEntries(list, written));
+        updates.addAll(inOurs);
     }
 }

@@ -56,6 +56,10 @@ public final class UserOrder {
         return at.schema().kind() == Kind.LIST && at.schema().orderedByUser() && !at.isEntry();
     }
 
+    static boolean isEntry(Instance at) {
+        return at.isEntry() && at.schema().orderedByUser();
+    }
+
     /** Whether two nodes are equal, with every ordered list and leaf-list in them in the same order. */
     @SuppressWarnings("ReferenceEquality") // trees share what did not change
     public static boolean isSame(@Nullable NormalizedNode one, @Nullable NormalizedNode other) {

@@ -1,0 +1,244 @@
+package dev.trimtab.southbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.base.Splitter;
+import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.ClaimState;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.RenderInput;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.port.render.LazyRenderState;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.TestModels;
+import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import dev.trimtab.southbound.diff.Basis;
+import dev.trimtab.southbound.diff.DeviceMemory;
+import dev.trimtab.southbound.diff.DeviceReads;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.PriorValues;
+import dev.trimtab.southbound.diff.SharedDeviceDiff;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The entries of services and people keep their positions among those that only a shared device has. */
+class ServiceOrderTest {
+    private static final TargetId BOX = new TargetId("box");
+    private static final Models MODELS = TestModels.versions("box", Map.of("1.0.0", """
+            module box {
+              yang-version 1.1;
+              namespace "urn:box";
+              prefix b;
+              list filter {
+                key name;
+                leaf name { type string; }
+                list term { key id; ordered-by user; leaf id { type string; } leaf action { type string; } }
+              }
+            }
+            """));
+    private static final String TERMS = "/filter[name=f]/term";
+    private static final Claim.Claimant BY =
+            new Claim.Claimant(new RenderInput("s", BOX, "/s[name=a]"), "r", "", 0, false);
+
+    private final TestServer server = new TestServer(MODELS);
+    private final LoadedModel model =
+            MODELS.require(new ModelId("box", "1.0.0")).model();
+    private FakeBackend device;
+    private TargetSnapshot sent;
+
+    @BeforeEach
+    void addTheBox() {
+        server.commit(TestServer.update(TargetId.SYSTEM, "/system/targets/target[name=box]", """
+                {"model":"box","version":"1.0.0","connection":{"address":"127.0.0.1"}}"""));
+        ConnectionSettings settings = server.targets()
+                .settings(BOX)
+                .orElseThrow()
+                .backends()
+                .values()
+                .iterator()
+                .next();
+        device = new FakeBackend(model, settings, () -> {});
+        device.connect(1);
+        sent = server.targets().require(BOX).snapshot();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            s1 s2      | s1 s2 X       |            | s1 s2 X       | s1 s2
+            p1 s1 p2   | p1 s1 X p2    | p1 p2      | p1 s1 X p2    | p1 s1 p2
+            s1 s2      | X s1 Y s2 Z   |            | X s1 Y s2 Z   | s1 s2
+            p1 p2      | X Y p1 p2 Z   | * s1       | X Y p1 p2 Z   | p1 p2
+            p1         | p1 X          | *          | p1 X          | p1
+            p1 p2      | X p1 Y p2     | * s1 p2 p1 | X p1 Y p2     | p1 p2
+            p1         | X p1 Y        | * p1       | X p1 Y        | p1
+            p1         | X p1 Y        | * Y X      | X p1 Y        | p1
+            p1         | p1 X          | * s1       | s1 p1 X       | s1 p1
+            s1 s3      | s1 s3 X       | s1 s2 s3   | s1 s2 s3 X s4 | s1 s2 s3 s4
+            """)
+    void entriesReturnToTheirPositions(
+            String first, String before, @Nullable String meanwhile, String after, String last) throws Exception {
+        send(first);
+        arrange(before);
+
+        send(meanwhile == null ? "" : meanwhile);
+        if (meanwhile != null && meanwhile.startsWith("*")) {
+            assertThat(order()).isEqualTo(meanwhile.substring(1).strip());
+        }
+        send(last);
+        assertThat(order()).isEqualTo(after);
+        assertThat(device.configuration()).contains("{\"id\":\"X\",\"action\":\"deny\"}");
+
+        correct();
+        assertThat(order()).isEqualTo(after);
+    }
+
+    @Test
+    void whatOthersAddMeanwhileComesBehindAReturningEntry() throws Exception {
+        send("s1");
+        arrange("X s1 Y");
+        send("");
+        arrange("X Z Y");
+
+        send("s1");
+
+        assertThat(order()).isEqualTo("X s1 Z Y");
+    }
+
+    @Test
+    void aPositionThatNoLongerExistsIsRefused() throws Exception {
+        send("s1");
+        arrange("X s1 Y");
+        send("");
+        arrange("Y X");
+
+        assertThatThrownBy(() -> send("s1")).hasMessageContainingAll("term[id=s1] cannot return", "term[id=Y]");
+    }
+
+    @Test
+    void aPositionThatOurOwnOrderContradictsIsRefused() throws Exception {
+        send("s1 p1");
+        arrange("s1 X p1");
+        send("p1");
+
+        assertThatThrownBy(() -> send("p1 s1")).hasMessageContainingAll("term[id=s1] cannot return", "term[id=X]");
+    }
+
+    @Test
+    void nothingReturnsToADeviceThatDoesNotTellItsOrder() throws Exception {
+        send("s1");
+        arrange("s1 X");
+        send("");
+        device.conceal();
+
+        assertThatThrownBy(() -> send("s1")).hasMessageContaining("does not tell");
+    }
+
+    @Test
+    void anEntryWithUnknownNodesIsNeitherMovedNorLeftInAnOwnedList() throws Exception {
+        send("s1");
+        arrange("s1 X");
+        device.reportAlso(TERMS + "[id=X]/log", "on");
+
+        assertThatThrownBy(() -> send("s0 s1")).hasMessageContaining("the model does not know");
+        assertThatThrownBy(() -> send("* s2")).hasMessageContaining("term[id=X] cannot be removed");
+    }
+
+    @Test
+    void whatACorrectionRemovedFromAnOwnedListDoesNotReturn() throws Exception {
+        send("p1");
+        arrange("p1 X");
+        send("* s1");
+        arrange("s1 Y");
+
+        correct();
+        assertThat(order()).isEqualTo("s1");
+
+        send("p1");
+        assertThat(order()).isEqualTo("p1 X");
+    }
+
+    /** Entries named p are people's, and all others a service's. A star says that it owns the list. */
+    private void send(String entries) throws Exception {
+        List<String> ids = Splitter.on(' ').omitEmptyStrings().splitToList(entries.replace("*", ""));
+        Claims claims = entries.startsWith("*")
+                ? Claims.NONE.with(Claim.ofList(NodeKey.of(Path.parse(TERMS)), BY))
+                : Claims.NONE;
+        for (String id : ids) {
+            claims = id.startsWith("p") ? claims : claims.with(new Claim(NodeKey.of(Path.parse(term(id))), "", BY));
+        }
+        String json =
+                ids.stream().map("{\"id\":\"%s\"}"::formatted).collect(Collectors.joining(",", "{\"term\":[", "]}"));
+        server.commit(new Operation.Replace(
+                BOX, Path.parse("/filter[name=f]"), new Value.Json(json.getBytes(StandardCharsets.UTF_8), true)));
+        TargetSnapshot intended =
+                server.targets().require(BOX).snapshot().with(LazyRenderState.of(new ClaimState(claims, null)));
+        device.set(SharedDeviceDiff.between(
+                        List.of(sent),
+                        intended,
+                        basis(intended),
+                        Difference.paths(sent, intended),
+                        new DeviceReads(device))
+                .change(1));
+        sent = intended;
+    }
+
+    private void correct() throws Exception {
+        device.set(SharedDeviceDiff.whole(List.of(sent), sent, basis(sent), new DeviceReads(device))
+                .change(1));
+    }
+
+    private Basis basis(TargetSnapshot intended) {
+        return new Basis(
+                List.of(sent),
+                Optional.of(sent),
+                ClaimState.of(intended.renderState().ifKnown().orElseThrow()).claims(),
+                new PriorValues(server.store(), BackendId.of(BOX)),
+                new DeviceMemory(server.store(), BackendId.of(BOX)),
+                List.of());
+    }
+
+    /** A colleague gives the device this order. The entries with capital letters are theirs. */
+    private void arrange(String entries) {
+        for (String id : Splitter.on(' ').split(entries)) {
+            device.remove(term(id));
+            device.configure(term(id), Character.isUpperCase(id.charAt(0)) ? "{\"action\":\"deny\"}" : "{}");
+        }
+    }
+
+    private static String term(String id) {
+        return TERMS + "[id=" + id + "]";
+    }
+
+    private String order() {
+        return Pattern.compile("\"id\":\"(\\w+)")
+                .matcher(device.configuration())
+                .results()
+                .map(id -> id.group(1))
+                .collect(Collectors.joining(" "));
+    }
+}
