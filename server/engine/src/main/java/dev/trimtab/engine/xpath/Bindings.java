@@ -12,6 +12,6 @@ public interface Bindings {
     /** What {@code position()} and {@code last()} give for a context node. */
     Position position(XNode context);
 
-    /** @param index from 1 */
+    /** A place in a loop, counted from 1. */
     record Position(int index, int size) {}
 }

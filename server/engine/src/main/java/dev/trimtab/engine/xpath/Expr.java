@@ -67,7 +67,6 @@ sealed interface Expr {
     }
 
     /** An expression of a template that gives a string, or nothing. As an operand, nothing is the empty string. */
-    @FunctionalInterface
     interface OfOptionalText extends OfText {
         Optional<String> find(Context context);
 

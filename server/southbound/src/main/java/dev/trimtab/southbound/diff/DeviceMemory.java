@@ -62,7 +62,7 @@ public final class DeviceMemory {
 
     /** What a device showed at a path right after a change. */
     public record Fact(Kind kind, Path path, String digest) {
-        /** @param shown as JSON; null for nothing */
+        /** The fact of a value, as JSON, or of null for nothing. */
         public static Fact of(Kind kind, Path path, @Nullable String shown) {
             return new Fact(kind, path, shown == null ? "" : DeviceMemory.digest(shown));
         }

@@ -12,7 +12,7 @@ public sealed interface Shape {
     /** A leaf. Its {@code name} is its element of a path, which all claims share. */
     record Leaf(SchemaNode schema, String name, Text value) implements Shape {}
 
-    /** @param series for each value, see {@link Inner} */
+    /** A leaf-list, with a series for each value; see {@link Inner}. */
     record LeafList(SchemaNode schema, List<Text> values, List<Integer> series) implements Shape {}
 
     /**
