@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +51,7 @@ class ServiceOrderTest {
               yang-version 1.1;
               namespace "urn:box";
               prefix b;
+              leaf-list policy { type string; ordered-by user; }
               list filter {
                 key name;
                 leaf name { type string; }
@@ -182,6 +185,21 @@ class ServiceOrderTest {
         assertThat(order()).isEqualTo("p1 X");
     }
 
+    @Test
+    void valuesOfAnOrderedLeafListReturnToo() throws Exception {
+        String all = "[\"a\",\"X\",\"b\",\"Y\"]";
+        sendPolicies("a", "b");
+        device.remove("/policy");
+        device.configure("/policy", all);
+
+        sendPolicies("a");
+        sendPolicies();
+        assertThat(device.configuration()).contains("[\"X\",\"Y\"]");
+
+        sendPolicies("a", "b");
+        assertThat(device.configuration()).contains(all);
+    }
+
     /** Entries named p are people's, and all others a service's. A star says that it owns the list. */
     private void send(String entries) throws Exception {
         List<String> ids = Splitter.on(' ').omitEmptyStrings().splitToList(entries.replace("*", ""));
@@ -191,10 +209,24 @@ class ServiceOrderTest {
         for (String id : ids) {
             claims = id.startsWith("p") ? claims : claims.with(new Claim(NodeKey.of(Path.parse(term(id))), "", BY));
         }
-        String json =
-                ids.stream().map("{\"id\":\"%s\"}"::formatted).collect(Collectors.joining(",", "{\"term\":[", "]}"));
+        String json = ids.stream()
+                .map("{\"id\":\"%s\"}"::formatted)
+                .collect(Collectors.joining(",", "{\"name\":\"f\",\"term\":[", "]}"));
+        send("/filter", entries.isEmpty() ? "[]" : "[" + json + "]", claims);
+    }
+
+    private void sendPolicies(String... names) throws Exception {
+        Claims claims = Claims.NONE;
+        for (String name : names) {
+            claims = claims.with(
+                    new Claim(NodeKey.ofValue("", requireNonNull(model.root().child("policy")), name), "", BY));
+        }
+        send("/policy", Stream.of(names).map("\"%s\""::formatted).toList().toString(), claims);
+    }
+
+    private void send(String path, String json, Claims claims) throws Exception {
         server.commit(new Operation.Replace(
-                BOX, Path.parse("/filter[name=f]"), new Value.Json(json.getBytes(StandardCharsets.UTF_8), true)));
+                BOX, Path.parse(path), new Value.Json(json.getBytes(StandardCharsets.UTF_8), true)));
         TargetSnapshot intended =
                 server.targets().require(BOX).snapshot().with(LazyRenderState.of(new ClaimState(claims, null)));
         device.set(SharedDeviceDiff.between(

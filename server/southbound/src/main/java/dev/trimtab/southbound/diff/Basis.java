@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.diff;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
@@ -23,6 +24,15 @@ public record Basis(
         List<RulePattern> strictPaths) {
     boolean isStrict(Path node) {
         return strictPaths.stream().anyMatch(pattern -> pattern.covers(node));
+    }
+
+    /** Whether a service claimed a node that was sent. It may have, where the earlier claims are no longer known. */
+    boolean wasClaimed(NodeKey node) {
+        return sent.stream()
+                .filter(one -> Nodes.has(one, node))
+                .anyMatch(one -> OwnedListChanges.claims(one)
+                        .map(then -> then.winner(node) != null)
+                        .orElse(true));
     }
 
     boolean isFirst() {

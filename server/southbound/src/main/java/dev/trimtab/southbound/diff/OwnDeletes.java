@@ -190,7 +190,11 @@ public final class OwnDeletes {
 
     /** Whether the entry around a leaf cannot be without it: OpenConfig's keys refer to a leaf of the same name below. */
     public static boolean repeatsKey(Match leaf) {
-        SchemaNode schema = leaf.instance().schema();
+        return repeatsKey(leaf.instance().schema());
+    }
+
+    /** The same for a leaf of a model. */
+    public static boolean repeatsKey(SchemaNode schema) {
         SchemaNode list = schema.parent();
         while (list != null && list.kind() != Kind.LIST) {
             list = list.parent();

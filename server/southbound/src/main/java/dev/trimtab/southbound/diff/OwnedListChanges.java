@@ -102,10 +102,10 @@ final class OwnedListChanges {
             if (!wasCleared) {
                 positions.note(
                         list.members().stream()
-                                .map(one -> one.instance().path())
+                                .map(one -> NodeKey.of(one.instance().path()))
                                 .toList(),
-                        entry -> !isOurs.test(NodeKey.of(entry)),
-                        entry -> wasSent.or(isWanted).test(NodeKey.of(entry)));
+                        isOurs.negate(),
+                        wasSent.or(isWanted));
             }
         }
         if (!(wasCleared && isWhole)) {

@@ -8,7 +8,6 @@ import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
-import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import java.util.ArrayList;
@@ -54,20 +53,16 @@ final class PriorPositions {
         return new Table<>(store, "services/positions/", CODEC);
     }
 
-    static String name(Path entry) {
-        return NodeKey.of(entry).name();
-    }
-
-    Optional<Position> of(Path entry) {
+    Optional<Position> of(NodeKey entry) {
         return Optional.ofNullable(known().get(entry.toString()));
     }
 
     /** Notes the positions of some entries of a list, which is given in the device's order. */
-    void note(Collection<Path> entries, Predicate<Path> isOfOthers, Predicate<Path> isNoted) {
+    void note(Collection<NodeKey> entries, Predicate<NodeKey> isOfOthers, Predicate<NodeKey> isNoted) {
         List<String> others =
-                entries.stream().filter(isOfOthers).map(PriorPositions::name).toList();
+                entries.stream().filter(isOfOthers).map(NodeKey::name).toList();
         int index = 0;
-        for (Path entry : entries) {
+        for (NodeKey entry : entries) {
             if (isNoted.test(entry)) {
                 forget(entry);
                 if (!others.isEmpty()) {
@@ -79,7 +74,7 @@ final class PriorPositions {
         }
     }
 
-    void forget(Path entry) {
+    void forget(NodeKey entry) {
         isChanged |= known().remove(entry.toString()) != null;
     }
 

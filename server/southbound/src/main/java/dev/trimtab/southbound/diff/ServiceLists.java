@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.diff;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.ListMultimap;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -9,10 +11,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.PriorPositions.Position;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,7 +36,7 @@ record ServiceLists(
                 || ours.stream()
                         .map(entry -> entry.instance().path())
                         .anyMatch(entry -> isClaimed(entry)
-                                && positions.of(entry).isPresent()
+                                && positions.of(NodeKey.of(entry)).isPresent()
                                 && basis.confirmed().stream()
                                         .allMatch(one -> Nodes.at(one, entry).isEmpty()));
     }
@@ -52,45 +52,57 @@ record ServiceLists(
                 && ours.stream().noneMatch(entry -> isClaimed(entry.instance().path()))) {
             return ours;
         }
-        Set<Path> known = new HashSet<>(deleted);
-        List<Match> others = new ArrayList<>(restored.get(list));
-        others.forEach(entry -> known.add(entry.instance().path()));
-        Map<Path, Position> returning = new HashMap<>();
-        for (Match entry : ours) {
+        Map<NodeKey, Match> own = byKey(ours);
+        Map<NodeKey, Position> returning = new HashMap<>();
+        own.forEach((key, entry) -> {
             Path path = entry.instance().path();
-            known.add(path);
             if (restored.containsKey(list) || (isClaimed(path) && !present.has(path))) {
-                positions.of(path).ifPresent(position -> returning.put(path, position));
+                positions.of(key).ifPresent(position -> returning.put(key, position));
             } else if (!isOwned(path)) {
-                positions.forget(path);
+                positions.forget(key);
             }
-        }
-        present.configured(device.areExact()).stream()
-                .filter(entry -> !known.contains(entry.instance().path()))
-                .forEach(others::add);
-        List<Path> staying = present.paths().stream()
-                .filter(entry -> !deleted.contains(entry))
+        });
+        Map<NodeKey, Match> all = byKey(restored.get(list));
+        byKey(present.configured(device.areExact())).forEach((key, entry) -> {
+            if (!own.containsKey(key) && !deleted.contains(entry.instance().path())) {
+                all.putIfAbsent(key, entry);
+            }
+        });
+        var merged = new MergedOrder(
+                List.copyOf(all.keySet()),
+                present.paths().stream()
+                        .filter(entry -> !deleted.contains(entry))
+                        .map(NodeKey::of)
+                        .toList());
+        all.putAll(own);
+        return merged.with(own.keySet(), returning).stream()
+                .map(key -> requireNonNull(all.get(key)))
                 .toList();
-        return new MergedOrder(others, staying).with(ours, returning);
+    }
+
+    private static Map<NodeKey, Match> byKey(List<Match> entries) {
+        Map<NodeKey, Match> map = new LinkedHashMap<>();
+        entries.forEach(entry -> map.put(NodeKey.of(entry.instance().path()), entry));
+        return map;
     }
 
     /** Stores where the claimed entries among the deletes stand. The entries of an owned list keep the positions from before that. */
     void noteLeaving(Set<Path> deletes) throws BackendRefusedException, BackendUnavailableException {
-        Map<Path, Set<Path>> lists = deletes.stream()
+        Map<Path, Set<NodeKey>> lists = deletes.stream()
                 .filter(path -> !path.isRoot()
                         && Nodes.isKnown(intended.model(), path)
                         && UserOrder.isEntry(PathResolver.logged(intended.model(), path))
-                        && wasClaimed(path)
+                        && basis.wasClaimed(NodeKey.of(path))
                         && !isOwned(path)
                         && !restored.containsKey(Nodes.list(path)))
-                .collect(Collectors.groupingBy(Nodes::list, Collectors.toCollection(LinkedHashSet::new)));
-        for (Map.Entry<Path, Set<Path>> leaving : lists.entrySet()) {
+                .collect(Collectors.groupingBy(Nodes::list, Collectors.mapping(NodeKey::of, Collectors.toSet())));
+        for (Map.Entry<Path, Set<NodeKey>> leaving : lists.entrySet()) {
             Path list = leaving.getKey();
             device.ofList(PathResolver.resolve(intended.model(), list), intended)
                     .ifPresent(tree -> positions.note(
-                            new ListOnDevice(intended.model(), list, tree).paths(),
-                            entry -> !leaving.getValue().contains(entry)
-                                    && Nodes.at(intended, entry).isEmpty(),
+                            new ListOnDevice(intended.model(), list, tree)
+                                    .paths().stream().map(NodeKey::of).toList(),
+                            entry -> !leaving.getValue().contains(entry) && !Nodes.has(intended, entry),
                             leaving.getValue()::contains));
         }
         positions.write();
@@ -102,14 +114,5 @@ record ServiceLists(
 
     private boolean isOwned(Path entry) {
         return basis.claims().ownsList(NodeKey.of(entry).list());
-    }
-
-    /** It may have been, where the earlier claims are no longer known. */
-    private boolean wasClaimed(Path entry) {
-        return basis.sent().stream()
-                .filter(one -> !Nodes.at(one, entry).isEmpty())
-                .anyMatch(one -> OwnedListChanges.claims(one)
-                        .map(then -> then.winner(NodeKey.of(entry)) != null)
-                        .orElse(true));
     }
 }

@@ -80,9 +80,9 @@ public final class SharedDeviceDiff {
         var prior = new PriorState(basis, intended, places, device, positions);
         this.serviceLists = new ServiceLists(basis, intended, device, positions, prior.restoredEntries());
         this.restored = prior.restored();
-        var leafLists = new SharedLeafLists(device, held, prior.released());
+        var leafLists = new SharedLeafLists(device, held, prior.released(), basis, positions);
         this.held = held;
-        this.intended = leafLists.addTo(intended, basis, places);
+        this.intended = leafLists.addTo(intended, places);
         this.unwritten = hasHeld ? this.intended : Nodes.edited(this.intended, hashed(basis.memory()));
         this.cleared = prior.unwanted();
         if (!hasHeld) {

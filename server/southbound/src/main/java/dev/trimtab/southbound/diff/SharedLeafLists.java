@@ -1,5 +1,7 @@
 package dev.trimtab.southbound.diff;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -17,12 +19,17 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.PriorPositions.Position;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
@@ -35,6 +42,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public final class SharedLeafLists {
     private final DeviceReads device;
     private final List<TargetSnapshot> held;
+    private final Basis basis;
+    private final PriorPositions positions;
     private final SetMultimap<Path, String> prior = HashMultimap.create();
     private final Set<Path> inPlace = new HashSet<>();
 
@@ -42,10 +51,17 @@ public final class SharedLeafLists {
      * @param held every configuration of which the device may have something
      * @param released the nodes in those that others had put there first
      */
-    SharedLeafLists(DeviceReads device, List<TargetSnapshot> held, Set<NodeKey> released) {
+    SharedLeafLists(
+            DeviceReads device,
+            List<TargetSnapshot> held,
+            Set<NodeKey> released,
+            Basis basis,
+            PriorPositions positions) {
         released.forEach(node -> node.value().ifPresent(value -> prior.put(node.path(), Notation.plain(value))));
         this.device = device;
         this.held = held;
+        this.basis = basis;
+        this.positions = positions;
     }
 
     /** Whether a node is a leaf-list in which only services have values, and that none of them owns. */
@@ -70,7 +86,7 @@ public final class SharedLeafLists {
      *
      * @throws BackendRefusedException if one of them has changed, and the device cannot be read
      */
-    TargetSnapshot addTo(TargetSnapshot intended, Basis basis, List<Path> places)
+    TargetSnapshot addTo(TargetSnapshot intended, List<Path> places)
             throws BackendRefusedException, BackendUnavailableException {
         Claims claims = basis.claims();
         List<Edit> edits = new ArrayList<>();
@@ -85,8 +101,11 @@ public final class SharedLeafLists {
                     .toList();
             Optional<PresentTree> present = lists.isEmpty() ? Optional.empty() : read(lists, intended);
             for (Match list : lists) {
-                present.flatMap(tree -> tree.tree().readNode(list.instance().id()))
-                        .ifPresent(theirs -> edits.add(merged(list, theirs)));
+                Optional<NormalizedNode> theirs = present.flatMap(
+                        tree -> tree.tree().readNode(list.instance().id()));
+                if (theirs.isPresent()) {
+                    edits.add(merged(list, theirs.get()));
+                }
             }
         }
         return Nodes.edited(intended, edits);
@@ -115,7 +134,7 @@ public final class SharedLeafLists {
     }
 
     /** The values of others keep their positions. Ours take the other positions, in our order. A new one goes before its successor, or last. */
-    private Edit merged(Match ours, NormalizedNode theirs) {
+    private Edit merged(Match ours, NormalizedNode theirs) throws BackendRefusedException {
         Instance at = ours.instance();
         Set<String> sent = ours(at);
         Set<String> wanted = texts(at.schema(), ours.node()).collect(Collectors.toSet());
@@ -133,11 +152,63 @@ public final class SharedLeafLists {
             }
         });
         next.forEachRemaining(all::add);
-        NormalizedNode node = LeafLists.node(at.schema(), all);
+        noteLeaving(at, theirs, wanted);
+        NormalizedNode node = LeafLists.node(
+                at.schema(), at.schema().orderedByUser() ? withReturning(at, all, wanted, present) : all);
         if (UserOrder.isSame(node, theirs)) {
             inPlace.add(at.path());
         }
         return new Edit.Put(at.path(), JsonWriter.text(at.schema(), node), null);
+    }
+
+    /** Moves the values that return to where they stood among those of others. */
+    private List<Object> withReturning(Instance list, List<Object> all, Set<String> wanted, Set<String> present)
+            throws BackendRefusedException {
+        Map<NodeKey, Object> values = new LinkedHashMap<>();
+        Map<NodeKey, Position> returning = new HashMap<>();
+        List<NodeKey> ours = new ArrayList<>();
+        List<NodeKey> others = new ArrayList<>();
+        List<NodeKey> onDevice = new ArrayList<>();
+        for (Object value : all) {
+            NodeKey key = key(list, value);
+            String text = text(list.schema(), value);
+            values.put(key, value);
+            (wanted.contains(text) ? ours : others).add(key);
+            if (present.contains(text)) {
+                onDevice.add(key);
+                positions.forget(key);
+            } else {
+                positions.of(key).ifPresent(position -> returning.put(key, position));
+            }
+        }
+        return returning.isEmpty()
+                ? all
+                : new MergedOrder(others, onDevice)
+                        .with(ours, returning).stream()
+                                .map(key -> requireNonNull(values.get(key)))
+                                .toList();
+    }
+
+    /** Notes where the values of services that go stand among those of others. */
+    private void noteLeaving(Instance list, NormalizedNode theirs, Set<String> wanted) {
+        if (!list.schema().orderedByUser()) {
+            return;
+        }
+        Set<String> sent = ours(list);
+        Map<NodeKey, String> texts = new LinkedHashMap<>();
+        values(theirs).forEach(value -> texts.put(key(list, value), text(list.schema(), value)));
+        Predicate<NodeKey> goes = key -> sent.contains(texts.get(key)) && !wanted.contains(texts.get(key));
+        positions.note(
+                texts.keySet(),
+                key -> !goes.test(key) && !wanted.contains(texts.get(key)),
+                goes.and(basis::wasClaimed));
+    }
+
+    private static NodeKey key(Instance list, Object value) {
+        return NodeKey.ofValue(
+                NodeKey.of(list.path()).parent(),
+                list.schema(),
+                list.schema().type().canonical(value));
     }
 
     /** Whether the device has a shared leaf-list already as it is to be. */
@@ -148,10 +219,10 @@ public final class SharedLeafLists {
     /** The values by others in a leaf-list that we delete. Empty if the device does not return them. */
     Optional<NormalizedNode> rest(Instance list, LoadedModel model) throws BackendUnavailableException {
         try {
-            return PresentTree.of(model, device.at(list), null)
-                    .tree()
-                    .readNode(list.id())
-                    .flatMap(node -> without(new Match(list, node), ours(list)));
+            Optional<NormalizedNode> theirs =
+                    PresentTree.of(model, device.at(list), null).tree().readNode(list.id());
+            theirs.ifPresent(node -> noteLeaving(list, node, Set.of()));
+            return theirs.flatMap(node -> without(new Match(list, node), ours(list)));
         } catch (BackendRefusedException e) {
             return Optional.empty();
         }
