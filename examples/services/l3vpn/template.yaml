@@ -16,6 +16,8 @@ allocate:
 
 let:
   vrf: "{$enterprise}-{name}"
+  # One for the whole VPN, also where the routers have different AS numbers. Put your own number here.
+  route-target: "65000:{vpn-id}"
 
 tables:
   pe-actions: {permit: ACCEPT, deny: DROP}
@@ -41,7 +43,6 @@ rules:
     for-each: endpoint
     let:
       as: "{$pe/network-instances/network-instance[name = 'default']/protocols/protocol/bgp/global/config/as}"
-      route-target: "{$as}:{../vpn-id}"
       neighbor: "{ip-host(link, 2)}"
     must: $as
     error-message: "{pe} has no BGP in its default network instance."
@@ -49,7 +50,7 @@ rules:
     target-name: "{pe}"
     path: /network-instances/network-instance[name={$vrf}]
     value:
-      config: {name: "{$vrf}", type: L3VRF, route-distinguisher: "{$route-target}"}
+      config: {name: "{$vrf}", type: L3VRF, route-distinguisher: "{$as}:{../vpn-id}"}
       inter-instance-policies:
         import-export-policy:
           config: {import-route-target: ["{$route-target}"], export-route-target: ["{$route-target}"]}
@@ -128,6 +129,18 @@ rules:
           - name: "{name}"
             matches: {ipv4: {source-ipv4-network: "{source}"}}
             actions: {forwarding: "{lookup('ce-actions', action)}"}
+
+  # As on the provider's router, BGP passes first. No rule's name begins with an underscore.
+  - name: ce-filter-link
+    for-each: endpoint
+    when: ../rule
+    target: ce
+    target-name: "{ce}"
+    path: /acls/acl[name={$vrf}]/aces/ace[name=_link-{name}]
+    order: -1
+    value:
+      matches: {ipv4: {source-ipv4-network: "{link}"}}
+      actions: {forwarding: accept}
 
   - name: ce-filter-out
     for-each: endpoint

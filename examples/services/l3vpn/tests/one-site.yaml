@@ -1,4 +1,4 @@
-# The filter keeps its order on both routers, and the VRF has the AS of the default instance.
+# The filter keeps its order on both routers, and the VRF has the AS of the default instance. The route target does not depend on that.
 targets:
   acme-l3vpn: {model: l3vpn, version: 1.0.0, labels: {enterprise: acme}}
   ce1: {model: ietf, version: 1.0.0}
@@ -12,7 +12,7 @@ targets:
           - name: default
             config: {name: default, type: DEFAULT_INSTANCE}
             protocols:
-              protocol: [{identifier: BGP, name: BGP, config: {identifier: BGP, name: BGP}, bgp: {global: {config: {as: 65000}}}}]
+              protocol: [{identifier: BGP, name: BGP, config: {identifier: BGP, name: BGP}, bgp: {global: {config: {as: 65001}}}}]
 
 input:
   acme-l3vpn:
@@ -32,6 +32,9 @@ expect:
           type: ipv4-acl-type
           aces:
             ace:
+              - name: _link-berlin
+                matches: {ipv4: {source-ipv4-network: 10.64.0.0/30}}
+                actions: {forwarding: accept}
               - name: tills
                 matches: {ipv4: {source-ipv4-network: 10.1.0.0/24}}
                 actions: {forwarding: accept}
@@ -101,7 +104,7 @@ expect:
     network-instances:
       network-instance:
         - name: acme-shops
-          config: {name: acme-shops, type: L3VRF, route-distinguisher: "65000:100"}
+          config: {name: acme-shops, type: L3VRF, route-distinguisher: "65001:100"}
           inter-instance-policies:
             import-export-policy: {config: {export-route-target: ["65000:100"], import-route-target: ["65000:100"]}}
           interfaces:
@@ -114,7 +117,7 @@ expect:
                 name: BGP
                 config: {identifier: BGP, name: BGP}
                 bgp:
-                  global: {config: {as: 65000}}
+                  global: {config: {as: 65001}}
                   neighbors:
                     neighbor:
                       - neighbor-address: 10.64.0.2

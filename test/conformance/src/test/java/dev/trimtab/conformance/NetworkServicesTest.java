@@ -163,7 +163,7 @@ class NetworkServicesTest {
         assertThat(pe.configuration("/interfaces")).contains("10.64.0.1");
         assertThat(peEntry(10)).contains("tills", "ACCEPT");
         assertThat(atCe.read("running", "//ipv4/address/ip")).containsExactly("10.64.0.2");
-        assertThat(atCe.read("running", "//ace/name")).containsExactly("tills", "all");
+        assertThat(atCe.read("running", "//ace/name")).containsExactly("_link-berlin", "tills", "all");
 
         write(
                 "acme-l3vpn",
@@ -171,7 +171,7 @@ class NetworkServicesTest {
                 "[{'name':'wifi','source':'10.1.0.128/25','action':'deny'},%s,%s]".formatted(tills, all));
         assertThat(peEntry(10)).contains("wifi", "DROP");
         assertThat(peEntry(30)).contains("0.0.0.0/0", "DROP");
-        assertThat(atCe.read("running", "//ace/name")).containsExactly("wifi", "tills", "all");
+        assertThat(atCe.read("running", "//ace/name")).containsExactly("_link-berlin", "wifi", "tills", "all");
 
         send("DELETE", data("acme-l3vpn", shops), "");
         assertThat(pe.configuration("/network-instances") + pe.configuration("/acl") + pe.configuration("/interfaces"))
