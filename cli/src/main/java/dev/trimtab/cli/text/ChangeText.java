@@ -145,14 +145,20 @@ public final class ChangeText {
     /** What adapters would do, each under the names of its target and system. */
     public static List<Line> previews(List<ApiPreviewDto> previews) {
         List<Line> lines = new ArrayList<>();
+        Line last = null;
         for (ApiPreviewDto preview : previews) {
-            String place = preview.system().isEmpty() ? preview.backend() : preview.system();
+            String backend = preview.backend().equals("default") ? "its backend" : preview.backend();
+            String place = preview.system().isEmpty() ? backend : preview.system();
             String outcome = switch (preview.outcome()) {
                 case "change" -> "would get";
                 case "refused" -> "would refuse it";
                 default -> "gives no preview";
             };
-            lines.add(Line.of(Kind.OTHER, "{}: {} {}:", preview.target(), place, outcome));
+            Line heading = Line.of(Kind.OTHER, "{}: {} {}:", preview.target(), place, outcome);
+            if (!heading.equals(last)) {
+                lines.add(heading);
+            }
+            last = heading;
             preview.text().lines().forEach(line -> {
                 Kind kind = line.startsWith("-") ? Kind.REMOVED : line.startsWith("+") ? Kind.ADDED : Kind.OTHER;
                 lines.add(Line.of(kind, "    {}", line));

@@ -27,6 +27,17 @@ class ChangeTextTest {
     }
 
     @Test
+    void previewsOfOneBackendShareAHeading() {
+        assertThat(previews("""
+                        [{"target": "a", "backend": "default", "system": "", "outcome": "change", "text": "x"},
+                         {"target": "a", "backend": "default", "system": "", "outcome": "change", "text": "y"}]"""))
+                .containsExactly(
+                        new Line(Kind.OTHER, "a: its backend would get:"),
+                        new Line(Kind.OTHER, "    x"),
+                        new Line(Kind.OTHER, "    y"));
+    }
+
+    @Test
     void previewsAreIndentedUnderTheirSystemsWithoutControlCharacters() {
         assertThat(previews("""
                         [{"target": "a", "backend": "default", "system": "git:/r#main", "outcome": "change", "text": "-x\\n+\\u001by\\n"},

@@ -62,7 +62,14 @@ final class Allocations {
                         throw new Failure.Malformed(
                                         at.path(),
                                         "cannot allocate " + at.path()
-                                                + ": the same transaction writes a value there that is not from the pool")
+                                                + ": the same transaction writes a value there that is not from the pool"
+                                                + (operation.wanted().pool().isEmpty()
+                                                        ? ""
+                                                        : " "
+                                                                + operation
+                                                                        .wanted()
+                                                                        .pool())
+                                                + "; leave it out to get one. An administrator can give a service's instance another value by adopting it")
                                 .asException();
                     }
                     writes.add(new Step.Write(operation, at, value, List.of()));

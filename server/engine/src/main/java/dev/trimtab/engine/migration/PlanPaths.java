@@ -40,7 +40,8 @@ final class PlanPaths {
                     throw new MistakeException(path + ": key '" + key.name() + "' must be a variable in braces");
                 }
                 if (variables.put(variable, key) != null) {
-                    throw new MistakeException(path + ": two keys have the variable " + variable);
+                    throw new MistakeException(path + ": two keys have the variable " + variable
+                            + "; give each its own, as in /a[name={x}]/b[name={y}]");
                 }
             }
         }

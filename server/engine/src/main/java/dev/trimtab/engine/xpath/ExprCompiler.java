@@ -48,8 +48,8 @@ final class ExprCompiler {
             case Expression.Call call -> functions.compile(call, scope);
             case Expression.Variable variable -> variable(variable, scope);
             case Expression.Union union -> union(union, scope);
-            case Expression.Disjunction any -> Typed.value(any(compileAll(any.operands(), scope)));
-            case Expression.Conjunction all -> Typed.value(all(compileAll(all.operands(), scope)));
+            case Expression.Disjunction any -> Typed.value(any(conditions(any.operands(), scope)));
+            case Expression.Conjunction all -> Typed.value(all(conditions(all.operands(), scope)));
             case Expression.Binary binary -> Typed.value(binary(binary, scope));
             case Expression.Negation negation -> Typed.value(negated(valueOf(negation.operand(), scope)));
             case Expression.Literal literal -> Typed.value(literal(literal.text()));
@@ -127,6 +127,10 @@ final class ExprCompiler {
         return context -> exprs.stream().allMatch(expr -> expr.asBoolean(context));
     }
 
+    private List<Typed> conditions(List<Expression> parts, Scope scope) {
+        return parts.stream().map(part -> scope.condition(compile(part, scope))).toList();
+    }
+
     private List<Typed> compileAll(List<Expression> parts, Scope scope) {
         return parts.stream().map(part -> compile(part, scope)).toList();
     }
@@ -161,7 +165,7 @@ final class ExprCompiler {
     List<Expr> predicates(List<Expression> predicates, Scope scope) {
         List<Expr> compiled = new ArrayList<>();
         for (Expression predicate : predicates) {
-            compiled.add(compile(predicate, scope).expr());
+            compiled.add(scope.condition(compile(predicate, scope)).expr());
             if (Syntax.isPositional(predicate)) {
                 scope.reads().orderMatters();
             }

@@ -112,7 +112,8 @@ final class FunctionCompiler {
     }
 
     private Expr truth(Function function, Expression.Call call, Scope scope) {
-        Expr argument = exprs.compile(call.arguments().getFirst(), scope).expr();
+        Typed typed = exprs.compile(call.arguments().getFirst(), scope);
+        Expr argument = (function == Function.NOT ? scope.condition(typed) : typed).expr();
         return function == Function.NOT
                 ? (Expr.OfBoolean) context -> !argument.asBoolean(context)
                 : (Expr.OfBoolean) argument::asBoolean;

@@ -53,6 +53,14 @@ record Scope(
         return NodeMatcher.of(named, modules.getFirst());
     }
 
+    /** Notes a part that is asked whether it is true. */
+    Typed condition(Typed part) {
+        if (variables != null) {
+            variables.flags().addAll(part.flags());
+        }
+        return part;
+    }
+
     /** The same, for a part whose reads are collected apart. */
     Scope reading(Reads others) {
         return new Scope(source, module, context, current, others, variables);

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,7 @@ public final class TemplateExpression {
     private final Typed typed;
     private final Set<XSchema> seen;
     private final Set<String> names = new HashSet<>();
+    private final Set<String> flags = new TreeSet<>();
     private final boolean usesPosition;
     private final XPath.Dependencies dependencies;
 
@@ -38,7 +40,7 @@ public final class TemplateExpression {
                 .findFirst()
                 .orElseThrow());
         Reads reads = compiler.newReads();
-        var own = new Variables(variables.nodes(), variables.isText(), variables.tables(), names);
+        var own = new Variables(variables.nodes(), variables.isText(), variables.tables(), names, flags);
         Set<Place> at = Set.of(Place.at(context));
         typed = compiler.compile(source.root(), new Scope(source, context.name().getModule(), at, at, reads, own));
         variables.used().addAll(names);
@@ -54,6 +56,16 @@ public final class TemplateExpression {
     /** Whether it asks where the context node stands in its loop. */
     public boolean usesPosition() {
         return usesPosition;
+    }
+
+    /**
+     * The names of the boolean leaves that stand alone as a condition, which then holds also while they are false.
+     *
+     * @param isCondition whether the expression as a whole is one
+     */
+    public List<String> flags(boolean isCondition) {
+        return Stream.concat(flags.stream(), isCondition ? typed.flags().stream() : Stream.empty())
+                .toList();
     }
 
     public boolean uses(String variable) {

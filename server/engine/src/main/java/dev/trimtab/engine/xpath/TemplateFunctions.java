@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
 
 /** Compiles a call of a function that only templates have. Each gives nothing for an input that is not set. No message has a value: it may be secret. */
 record TemplateFunctions(ExprCompiler exprs, Expression.Call call, Scope scope) {
-    /** Up to here a number of XPath is exact. */
+    /** Below this a number of XPath is exact. */
     private static final double HOST_MAX = 1L << 53;
 
     Typed compile(Function function) {
@@ -24,7 +24,9 @@ record TemplateFunctions(ExprCompiler exprs, Expression.Call call, Scope scope) 
             case REPLACE -> Typed.value(replace());
             case IP_HOST -> {
                 Expr.OfOptionalText number = argument(1);
-                yield Typed.value(ofPrefix((prefix, context) -> host(prefix, number.asNumber(context))));
+                Expr.OfOptionalText host = ofPrefix((prefix, context) -> host(prefix, number.asNumber(context)));
+                yield Typed.value(
+                        (Expr.OfOptionalText) context -> number.find(context).flatMap(_ -> host.find(context)));
             }
             case IP_MASK -> Typed.value(ofPrefix((prefix, _) -> mask(prefix)));
             case IP_LENGTH -> Typed.value(ofPrefix((prefix, _) -> Integer.toString(prefix.length())));
@@ -34,7 +36,7 @@ record TemplateFunctions(ExprCompiler exprs, Expression.Call call, Scope scope) 
 
     /** Only the branch that is chosen is evaluated. */
     private Typed choice() {
-        Expr condition = compiled(0).expr();
+        Expr condition = scope.condition(compiled(0)).expr();
         Typed then = compiled(1);
         if (call.arguments().size() == 2) {
             Expr.OfOptionalText text = text(1, then);
@@ -88,8 +90,9 @@ record TemplateFunctions(ExprCompiler exprs, Expression.Call call, Scope scope) 
         Expr.OfOptionalText text = argument(0);
         return context -> text.find(context).map(found -> {
             IpPrefix prefix = IpPrefix.parse(found);
-            if (prefix == null) {
-                throw new EvaluationException("gives " + call.function() + "() a text that is no IP prefix");
+            if (prefix == null || !found.contains("/")) {
+                throw new EvaluationException(
+                        "gives " + call.function() + "() a text that is no IP prefix, such as 10.0.0.0/24");
             }
             return function.apply(prefix, context);
         });
@@ -97,7 +100,7 @@ record TemplateFunctions(ExprCompiler exprs, Expression.Call call, Scope scope) 
 
     /** Hosts count from 1. Only a prefix of one or two addresses has a host at its first address. */
     private static String host(IpPrefix prefix, double number) {
-        if (number >= 1 && number <= HOST_MAX && number == Math.rint(number)) {
+        if (number >= 1 && number < HOST_MAX && number == Math.rint(number)) {
             long offset = (long) number - (prefix.length() >= prefix.bits() - 1 ? 1 : 0);
             var address = new IpPrefix(prefix.first().add(BigInteger.valueOf(offset)), prefix.bits(), prefix.bits());
             if (prefix.isHost(address)) {

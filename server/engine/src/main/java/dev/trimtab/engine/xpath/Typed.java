@@ -1,5 +1,7 @@
 package dev.trimtab.engine.xpath;
 
+import dev.trimtab.engine.type.LeafType;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -23,5 +25,17 @@ record Typed(Expr expr, Set<Place> places) {
             return nodes;
         }
         throw new UnsupportedXPathException(usedBy + " needs nodes", position);
+    }
+
+    /** The names of the boolean leaves that it gives. As a condition it is true for them, also when they are false. */
+    List<String> flags() {
+        return places.stream()
+                .map(Place::schema)
+                .filter(schema -> {
+                    LeafType type = schema.type();
+                    return type != null && type.base() == LeafType.Base.BOOLEAN;
+                })
+                .map(schema -> schema.node().name())
+                .toList();
     }
 }

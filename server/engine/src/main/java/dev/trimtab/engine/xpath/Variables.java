@@ -13,12 +13,14 @@ import java.util.function.Predicate;
  * @param isText whether a name is that of a string
  * @param tables what {@code lookup()} reads, by their names
  * @param used gets the names that expressions have
+ * @param flags gets the names of the boolean leaves that stand alone as a condition
  */
 public record Variables(
         Map<String, XSchema> nodes,
         Predicate<String> isText,
         Map<String, Map<String, String>> tables,
-        Set<String> used) {
+        Set<String> used,
+        Set<String> flags) {
 
     Typed compile(Expression.Variable variable) {
         String name = variable.name();

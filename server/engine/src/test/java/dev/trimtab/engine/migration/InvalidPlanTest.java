@@ -45,7 +45,7 @@ class InvalidPlanTest {
                 arguments(move("/a", "/n[k=x]/v"), "/n[k=x]/v: 'k' cannot be 'x'"),
                 arguments(move("/a", "/n[j=1]/v"), "/n[j=1]/v: 'n' has the keys [k]"),
                 arguments(move("/a", "/n[k=1]/k"), "/n[k=1]/k is a key"),
-                arguments(move("/l/l", "/n"), "/l/l: two keys have the variable {k}"),
+                arguments(move("/l/l", "/n"), "/l/l: two keys have the variable {k}; give each its own"),
                 arguments(move("/l[k=7]", "/n"), "/l[k=7]: key 'k' must be a variable in braces"),
                 arguments(
                         new Convert(path("/c"), path("/d"), new Mapping(Map.of()), "x"),

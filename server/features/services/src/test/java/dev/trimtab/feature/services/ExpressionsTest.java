@@ -65,6 +65,7 @@ class ExpressionsTest {
             ip-mask('10.0.0.0/22')                                 ; '255.255.252.0'
             ip-mask('2001:db8::/36')                               ; 'ffff:ffff:f000::'
             ip-length('2001:db8::/36') + 1                         ; '37'
+            ip-host('10.0.0.0/24', mtu)                            ; ``
             ip-length(/domain)                                     ; ``
             """)
     void gives(String expression, String expected) {
@@ -87,7 +88,8 @@ class ExpressionsTest {
             replace(name, name, 'b')        ; in quotes
             ip-host('10.0.0.4/30', 3)       ; does not have
             ip-host('10.0.0.4/30', 0)       ; does not have
-            ip-host('10.0.0.0/24', mtu)     ; does not have
+            ip-host('::/8', '9007199254740993') ; does not have
+            ip-mask('10.0.0.1')             ; no IP prefix
             ip-mask(name)                   ; no IP prefix
             """)
     void isRefused(String expression, String expected) {

@@ -143,6 +143,11 @@ final class Lab implements AutoCloseable {
                 leaf name { type string; }
                 leaf-list peer { type string; ordered-by user; }
               }
+              list policy {
+                key name;
+                leaf name { type leafref { path "../config/name"; } }
+                container config { leaf name { type string; } leaf text { type string; } leaf note { type string; } }
+              }
               list lag { key name; unique number; leaf name { type string; } leaf number { type uint8; } }
               container uplink {
                 choice address { leaf dhcp { type empty; } leaf fixed { type string; } }

@@ -97,4 +97,20 @@ class ReturningValuesTest {
 
         assertThat(lab.get("core", "/acl")).isEqualTo(moved);
     }
+
+    @Test
+    void entryThatStaysForAPersonKeepsWhatItsKeyRefersTo() {
+        lab.commit(Lab.service(
+                "net",
+                Lab.HEAD
+                        + "  - {name: r, target: core, path: '/policy[name=p]', value: {config: {name: p, text: t}}}"));
+        lab.commit(put("core", "/policy[name=p]/config/note", "'n'"));
+        String whole = lab.get("core", "/policy");
+
+        lab.commit(SUSPEND);
+        assertThat(lab.get("core", "/policy")).contains("'note':'n'").doesNotContain("text");
+
+        lab.commit(RESUME);
+        assertThat(lab.get("core", "/policy")).isEqualTo(whole);
+    }
 }

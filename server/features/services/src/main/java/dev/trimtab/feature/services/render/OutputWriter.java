@@ -15,6 +15,7 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.OwnDeletes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,9 @@ final class OutputWriter implements Consumer<TreeDraft> {
     /** The adopted entries that go with defaults in them which people had. Of the last run. */
     final List<NodeKey> withDefaults = new ArrayList<>();
 
+    /** The released leaves that repeat a key, by their entry. */
+    private final ListMultimap<Path, Slot> repeatedKeys = LinkedListMultimap.create();
+
     private final LoadedModel model;
     private final HandChange hand;
     private final ListSorter sorter;
@@ -50,6 +54,11 @@ final class OutputWriter implements Consumer<TreeDraft> {
         this.hand = hand;
         this.resolution = resolution;
         this.sorter = new ListSorter(hand, resolution);
+        resolution.released.stream()
+                .filter(slot -> slot.isLeaf()
+                        && !slot.at().schema().isKey()
+                        && OwnDeletes.repeatsKey(slot.at().schema()))
+                .forEach(slot -> repeatedKeys.put(slot.holder(), slot));
     }
 
     boolean hasWork() {
@@ -95,11 +104,20 @@ final class OutputWriter implements Consumer<TreeDraft> {
                     || hand.command().is(Trait.FROM_FILES)
                     || holdsValues(schema, rest, false)) {
                 inUse.add(slot.at().path());
+                keepKeys(draft, slot);
                 return;
             }
             withDefaults.add(slot.key());
         }
         TreeEdits.delete(draft, slot.at());
+    }
+
+    /** An entry that stays needs the leaves that its keys refer to, as in OpenConfig. */
+    private void keepKeys(TreeDraft draft, Slot entry) {
+        for (Slot leaf : repeatedKeys.get(entry.at().path())) {
+            String value = requireNonNull(leaf.valueIn(hand.after()));
+            TreeEdits.putLeaf(draft, model, leaf.at(), leaf.at().schema().type().parse(value));
+        }
     }
 
     /** Until a draft is finished, it keeps an emptied leaf-list, and the containers around that. */

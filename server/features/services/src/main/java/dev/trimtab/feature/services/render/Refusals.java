@@ -97,6 +97,10 @@ record Refusals(Command command, Authorizer authorizer) {
         Claim own = conflict.claim();
         String place = place(target, own.node().path());
         String message = switch (conflict) {
+            case Conflict.WithService(Slot slot, var _, Claim other)
+            when !slot.isLeaf() && own.by().instance().equals(other.by().instance()) ->
+                "conflict at " + place + ": " + owner(own)
+                        + " makes this entry twice, at different positions; give one of them another name";
             case Conflict.WithService(Slot slot, var _, Claim other) ->
                 "conflict at " + place + ": " + owner(own) + " wants " + value(target, slot, own.value(), "one")
                         + ", and " + owner(other) + " wants " + value(target, slot, other.value(), "another");
@@ -109,7 +113,7 @@ record Refusals(Command command, Authorizer authorizer) {
                         + by.map(this::owner).orElse("a person") + " has " + place(target, other)
                         + " in another case of the same choice";
             case Conflict.MissingParent(var _, Path parent) ->
-                owner(own) + " needs " + place(target, parent) + ", which would not exist";
+                owner(own) + " needs " + place(target, parent) + ", which would not exist" + item(own);
             case Conflict.OutdatedParent(var _, Path parent) ->
                 owner(own) + " needs " + place(target, parent)
                         + ", which is outdated; an administrator has to redeploy its service first";
@@ -141,7 +145,7 @@ record Refusals(Command command, Authorizer authorizer) {
                 .orElseGet(() -> new Worded(null, message));
     }
 
-    private boolean isWritten(RenderInput instance) {
+    boolean isWritten(RenderInput instance) {
         Path path = instance.path();
         return command.operations().stream()
                 .anyMatch(one -> one.target().equals(instance.target()) && path.contains(one.path()));
@@ -210,6 +214,13 @@ record Refusals(Command command, Authorizer authorizer) {
     private String owner(Claim claim) {
         RenderInput instance = claim.by().instance();
         return name(instance) + (mayRead(instance) ? " (rule '" + claim.by().rule() + "')" : "");
+    }
+
+    /** Names the entry of the instance that a claim comes from. */
+    private String item(Claim claim) {
+        return claim.by().item().isEmpty() || !mayRead(claim.by().instance())
+                ? ""
+                : "; check the values of its " + claim.by().item();
     }
 
     private String name(RenderInput instance) {

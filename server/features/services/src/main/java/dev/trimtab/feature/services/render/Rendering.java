@@ -32,7 +32,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +46,6 @@ final class Rendering {
     static final int NEW_CLAIMS_MAX = 1_000_000;
 
     private static final int ROUNDS_MAX = 100;
-    private static final int WARNINGS_MAX = 100;
 
     /** What a new claim takes while its command is built, without its texts. */
     private static final int CLAIM_BYTES = 1000;
@@ -63,7 +61,7 @@ final class Rendering {
     private final Map<TargetId, List<Edit>> scheduled = new HashMap<>();
     private final Set<TargetId> referable = new HashSet<>();
     private Returns returns;
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Warnings warnings;
     private int newClaims;
     private long newBytes;
 
@@ -74,6 +72,7 @@ final class Rendering {
         this.change = change;
         this.refusals = new Refusals(workspace.command(), authorizer);
         this.roles = new RoleCheck(authorizer, refusals, RoleCheck.appliesTo(workspace.command()));
+        this.warnings = new Warnings(workspace, refusals);
         this.before = new Inputs(workspace::before);
         this.schedule = new Schedule(change.after(), change.templates(), before);
     }
@@ -96,6 +95,8 @@ final class Rendering {
         Map<TargetId, ClaimChanges> rendered = new HashMap<>();
         outputs.forEach((target, output) ->
                 output.finish(refusals, records, referable).ifPresent(result -> rendered.put(target, result)));
+        warnings.ofDefinitions(change);
+        outputs.forEach((target, output) -> output.movedByAdoption().forEach(list -> warnings.ofMoved(target, list)));
         workspace.tell(notices());
         return rendered;
     }
@@ -129,7 +130,7 @@ final class Rendering {
 
     private Notices notices() {
         return new Notices(
-                List.copyOf(warnings),
+                warnings.all(),
                 outputs.values().stream()
                         .flatMap(TargetOutput::transfers)
                         .filter(one -> refusals.mayRead(one.target(), one.path()))
@@ -217,11 +218,7 @@ final class Rendering {
         for (Offer offer : change.outdated()) {
             change.templatesBefore()
                     .of(offer)
-                    .ifPresent(template -> ServiceRenderer.forEachClaim(
-                            offer,
-                            template,
-                            before,
-                            (target, claim) -> output(target).remove(claim)));
+                    .ifPresent(template -> ServiceRenderer.forEachRun(offer, template, before, this::dropClaimsOf));
         }
         change.fresh()
                 .forEach(offer -> change.templates().of(offer).ifPresent(template -> schedule.addAll(offer, template)));
@@ -267,10 +264,13 @@ final class Rendering {
 
     private void dropClaims(Schedule.Job job) {
         if (job.renderedFrom != null) {
-            job.runs(job.renderedFrom)
-                    .forEach(run -> run.claimsIfAny()
-                            .forEach((target, claim) -> output(target).remove(claim)));
+            job.runs(job.renderedFrom).forEach(this::dropClaimsOf);
         }
+    }
+
+    private void dropClaimsOf(RuleRun run) {
+        run.claimsIfAny().forEach((target, claim) -> output(target).remove(claim));
+        warnings.ofEarlierRun(run.scope());
     }
 
     private void render(Schedule.Job job, Inputs now) {
@@ -288,9 +288,10 @@ final class Rendering {
                 }
                 if (isNew) {
                     count(claim);
+                    warnings.ofNewClaim(target, claim);
                 }
             });
-            warn(run.scope());
+            warnings.ofRun(run.scope());
         });
         referable.addAll(job.offer.reachable().keySet());
         job.renderedFrom = now;
@@ -309,14 +310,6 @@ final class Rendering {
                     claim.by().instance(),
                     "rule '" + claim.by().rule() + "' would write " + refusals.place(target, path)
                             + ", on which its own input depends; choose another name");
-        }
-    }
-
-    private void warn(InstanceScope scope) {
-        for (String labels : scope.unmatched()) {
-            if (warnings.size() < WARNINGS_MAX && refusals.mayRead(scope.name())) {
-                warnings.add(scope.name() + ": no target has " + labels + ", so nothing is configured for it");
-            }
         }
     }
 

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -171,9 +172,13 @@ public final class ServiceRenderer implements Renderer {
 
     /** All claims of an offer's stored instances. */
     static void forEachClaim(Offer offer, Template template, Inputs inputs, BiConsumer<TargetId, Claim> action) {
+        forEachRun(offer, template, inputs, run -> run.claimsIfAny().forEach(action));
+    }
+
+    static void forEachRun(Offer offer, Template template, Inputs inputs, Consumer<RuleRun> action) {
         for (Rule rule : template.rules()) {
             for (XNode anchor : inputs.entries(offer.home().id(), rule.anchor(), Prefix.ALL)) {
-                new RuleRun(offer, template, rule, inputs, anchor).claimsIfAny().forEach(action);
+                action.accept(new RuleRun(offer, template, rule, inputs, anchor));
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.trimtab.feature.services.render;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
@@ -44,6 +45,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** How one command changes the claims on one target, and what that writes there. Not thread-safe. */
 final class TargetOutput {
@@ -256,6 +258,30 @@ final class TargetOutput {
                                                 : slot.isLeaf()
                                                         ? claim.value()
                                                         : claim.node().value().orElse(null))));
+    }
+
+    /** The ordered lists in which members are adopted, and whose members change their order. */
+    Stream<Path> movedByAdoption() {
+        Applied last = applied;
+        if (last == null || last.hand().isMigration() || workspace.isRemoved(target)) {
+            return Stream.empty();
+        }
+        NormalizedNode root = workspace.draft(target).after().root();
+        return last.resolution().transferred.stream()
+                .filter(last.resolution().claims()::has)
+                .flatMap(claim -> Slot.of(last.hand().model(), claim.node()).stream())
+                .filter(slot -> slot.at().schema().orderedByUser())
+                .map(Slot::list)
+                .distinct()
+                .filter(list -> {
+                    Set<NodeKey> old = ListOrder.members(
+                                    list, NormalizedNodes.findNode(last.hand().after(), list.id()))
+                            .keySet();
+                    Set<NodeKey> now = ListOrder.members(list, NormalizedNodes.findNode(root, list.id()))
+                            .keySet();
+                    return !Iterables.elementsEqual(Sets.intersection(old, now), Sets.intersection(now, old));
+                })
+                .map(Instance::path);
     }
 
     /** The entries that stay for people, and lose output. */

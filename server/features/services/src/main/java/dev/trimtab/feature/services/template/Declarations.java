@@ -8,12 +8,18 @@ import dev.trimtab.engine.xpath.Place;
 import dev.trimtab.engine.xpath.XSchema;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a template declares for all its expressions: lookup tables, and named values of the instance. */
-public record Declarations(Map<String, Map<String, String>> tables, Map<String, NamedValue> values) {
+/**
+ * What a template declares for all its expressions: lookup tables, and named values of the instance.
+ *
+ * @param warnings gets what is likely a mistake in an expression, with its line
+ */
+public record Declarations(
+        Map<String, Map<String, String>> tables, Map<String, NamedValue> values, Set<String> warnings) {
     /** A value may use those before it, so this also bounds how deep they nest. */
     private static final int VALUES_MAX = 100;
 
@@ -21,7 +27,7 @@ public record Declarations(Map<String, Map<String, String>> tables, Map<String, 
     public record NamedValue(Text text, Set<Place> reads, Set<String> variables) {}
 
     static Declarations of(Members document, List<ServedModel> models, XSchema instances) {
-        var declared = new Declarations(new HashMap<>(), new LinkedHashMap<>());
+        var declared = new Declarations(new HashMap<>(), new LinkedHashMap<>(), new LinkedHashSet<>());
         document.find("tables")
                 .ifPresent(all -> Members.mapping(all, "'tables'")
                         .forEach((name, table) -> declared.tables.put(

@@ -39,6 +39,7 @@ public final class Expressions {
                 new HashMap<>(),
                 name -> texts.contains(name) || name.startsWith(LABEL),
                 declared.tables(),
+                new HashSet<>(),
                 new HashSet<>());
         texts.addAll(declared.values().keySet());
         this.models = models.stream().map(ServedModel::model).toList();
@@ -99,11 +100,13 @@ public final class Expressions {
     /** A plain path may ask whether a secret is set: its mask shows that to every reader. */
     TemplateExpression condition(Node node, XSchema context) {
         String text = Members.text(node);
-        return compile(
+        TemplateExpression condition = compile(
                 text,
                 node.line(),
                 context,
                 Schemas.below(context, text).map(XSchema::node).orElse(null));
+        warn(condition.flags(true), node.line());
+        return condition;
     }
 
     TemplateExpression compile(Node node, XSchema context) {
@@ -126,10 +129,17 @@ public final class Expressions {
                 used().addAll(value.variables());
             }
             usesPosition |= expression.usesPosition();
+            warn(expression.flags(false), line);
             return expression;
         } catch (UnsupportedXPathException | XPathSyntaxException e) {
             throw new DocumentException(line, "'" + text + "': " + e.getMessage());
         }
+    }
+
+    private void warn(List<String> flags, int line) {
+        flags.forEach(flag -> declared.warnings()
+                .add("line " + line + ": the condition '" + flag + "' holds also when that leaf is false; write " + flag
+                        + " = 'true', or boolean(" + flag + ") to ask whether it is set"));
     }
 
     private static void checkSecret(XSchema read, @Nullable SchemaNode leaf, int line) {
