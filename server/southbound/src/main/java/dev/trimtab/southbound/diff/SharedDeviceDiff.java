@@ -254,8 +254,8 @@ public final class SharedDeviceDiff {
                 .map(theirs -> theirs.instance().path())
                 .toList();
         return deletes.paths().stream()
-                .filter(path ->
-                        Nodes.at(intended, path).isEmpty() && written.stream().noneMatch(path::contains))
+                .filter(path -> Nodes.at(intended, path).isEmpty()
+                        && written.stream().noneMatch(theirs -> Nodes.overlap(theirs, path)))
                 .toList();
     }
 
