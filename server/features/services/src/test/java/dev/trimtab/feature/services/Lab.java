@@ -171,9 +171,10 @@ final class Lab implements AutoCloseable {
     Targets targets;
     TransactionService transactions;
     private ServiceRenderer renderer;
+    private Consumer<Targets> beforeReplay = _ -> {};
 
     Lab() {
-        start(_ -> {});
+        start();
         commit(
                 target("acme", "nets"),
                 target("globex", "nets"),
@@ -187,7 +188,7 @@ final class Lab implements AutoCloseable {
                 new ModelId(name, version), name, List.of(new YangSource(name + ".yang", text, true)))));
     }
 
-    private void start(Consumer<Targets> beforeReplay) {
+    private void start() {
         start(beforeReplay, true);
     }
 
@@ -216,9 +217,10 @@ final class Lab implements AutoCloseable {
         restart(_ -> {});
     }
 
-    void restart(Consumer<Targets> beforeReplay) {
+    void restart(Consumer<Targets> follower) {
+        beforeReplay = follower;
         close();
-        start(beforeReplay);
+        start();
     }
 
     static Operation target(String name, String model, String... labels) {

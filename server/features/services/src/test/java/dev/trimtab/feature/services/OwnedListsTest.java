@@ -16,6 +16,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,7 +110,7 @@ class OwnedListsTest {
     void aDryRunNamesWhatStaysOnlyToThoseWhoMayReadIt() {
         var core = new TargetId("core");
 
-        assertThat(dryRun(Lab.ADMIN).targets().get(core).ownedLists())
+        assertThat(Objects.requireNonNull(dryRun(Lab.ADMIN).targets().get(core)).ownedLists())
                 .containsEntry(Path.parse("/port[name=p]/tagged"), Set.of("/tagged[.=10]"));
         assertThat(dryRun(ALICE).targets()).doesNotContainKey(core);
         assertThat(lab.get("core", "/acl")).isEqualTo(ACL);
