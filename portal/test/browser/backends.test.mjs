@@ -65,8 +65,8 @@ describe('a device that runs already', () => {
   });
 
   it('shows what others have added inside our entries', async () => {
-    await portal.request('PATCH', '/api/v1/targets/switch/data?path=/interfaces/interface[name=uplink]', { mtu: 9000 });
     await device.configure('switch', '/interfaces/interface[name=uplink]', { enabled: false });
+    await portal.request('PUT', '/api/v1/targets/switch/data?path=/interfaces/interface[name=uplink]', { mtu: 9000 });
     const page = await portal.signedIn('targets/switch/backend');
     await page.getByRole('heading', { name: 'Added by others' }).waitFor();
     await page.getByRole('row', { name: /Enabled/ }).waitFor();
