@@ -301,7 +301,7 @@ class ReadBackTest {
     void maskIsNeverAdopted() throws InterruptedException {
         add("'drift':'report','strict-path':['/login']");
         outcome(user("ann"));
-        device().configure(ANN + "/login/pin", "\"********\"");
+        device().configure(ANN + "/login/pin", "\"a mask that nobody knows\"");
 
         Drift drift = compare();
 

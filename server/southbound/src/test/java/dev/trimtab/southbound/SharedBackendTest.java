@@ -275,6 +275,25 @@ class SharedBackendTest {
     }
 
     @Test
+    void changeThatIsRefusedBeforeItIsSentForgetsNothingThatHasToGo() throws InterruptedException {
+        applied(rules("a", "b"), update("/vpn", "{\"key\":\"k\"}"));
+        backend().conceal();
+        CommitResult moved = server.commit(
+                new Operation.Replace(SWITCH, Path.parse("/rule"), json("[{\"id\":\"b\"},{\"id\":\"a\"}]")));
+        assertThat(southbound.awaitResults(moved.index(), moved.revisions(), LONG))
+                .extracting(TargetResult::status)
+                .containsExactly(TargetResult.Status.REFUSED);
+        away();
+        server.commit(
+                new Operation.Replace(SWITCH, Path.parse("/rule"), json("[{\"id\":\"a\"},{\"id\":\"b\"}]")),
+                delete("/vpn"));
+
+        back();
+
+        await().untilAsserted(() -> assertThat(backend().configuration()).doesNotContain("\"k\""));
+    }
+
+    @Test
     void backendThatWasResetGetsAllThatIsOurs() throws InterruptedException {
         applied(update("/ports/port[name=p2]", port("p2", "\"mtu\":9000")), update("/vpn", "{}"));
 

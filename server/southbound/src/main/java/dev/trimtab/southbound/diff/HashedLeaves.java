@@ -18,6 +18,7 @@ import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.opendaylight.yangtools.yang.model.api.EffectiveStatementEquivalent;
 import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
@@ -30,7 +31,7 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
 
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
     private static final Pattern MASK = Pattern.compile(
-            "(?i)\"(\\*+|x{4,}|[<(\\[$](removed|hidden|redacted|masked|secret|encrypted)[>)\\]$]|.*SECRET-DATA.*|)\"");
+            "(?i)\"([*#]+|x{4,}|[<(\\[$](removed|hidden|redacted|masked|secret|sensitive|encrypted)[>)\\]$]|redacted|.*SECRET-DATA.*|)\"");
 
     /** Whether a value, as JSON, is what devices show in place of any password. */
     public static boolean isMask(String json) {
@@ -54,6 +55,15 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
 
     /** A device's configuration for an import. A mask in place of a password would later be written as the password. */
     public PresentTree withoutMasks(LoadedModel model, PresentTree present) {
+        return without(model, present, value -> value instanceof Value.Text(String text) && isMask('"' + text + '"'));
+    }
+
+    /** The same without any of these leaves, since no list has every mask. */
+    public PresentTree withoutAny(LoadedModel model, PresentTree present) {
+        return without(model, present, _ -> true);
+    }
+
+    private PresentTree without(LoadedModel model, PresentTree present, Predicate<Value> isLeftOut) {
         var draft = new TreeDraft(present.tree().newModification());
         List<Violation> foreign = new ArrayList<>(present.foreign());
         Leaves.walk(
@@ -63,10 +73,7 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
                 Visibility.ALL,
                 Existence.STORED,
                 (path, leaf, value) -> {
-                    if (leaf.kind() == SchemaNode.Kind.LEAF
-                            && value instanceof Value.Text(String text)
-                            && isMask('"' + text + '"')
-                            && !path.hasWildcard()) {
+                    if (leaf.kind() == SchemaNode.Kind.LEAF && isLeftOut.test(value) && !path.hasWildcard()) {
                         Instance at = PathResolver.logged(model, path);
                         if (contains(at)) {
                             TreeEdits.delete(draft, at);

@@ -51,7 +51,10 @@ final class MergedOrder {
                 fresh.add(entry);
                 continue;
             }
-            if (wanted < (earlier == null ? aheadOfReturned : ahead)) {
+            // An entry has no position among others that return with this change.
+            if (earlier == null
+                    ? wanted < aheadOfReturned && present.containsKey(others.get(aheadOfReturned - 1))
+                    : wanted < ahead) {
                 throw noPosition(earlier == null ? requireNonNull(returnedLast) : entry, wanted);
             }
             if (earlier != null) {

@@ -159,12 +159,13 @@ final class DriftCheck {
         return paths;
     }
 
-    /** An adopted mask or hash would be written as the password. Takes masks out of added entries, and gives the leaves that must not be adopted. */
+    /** An adopted mask or hash would be written as the password. Only a password of ours that the device showed as it was sent can be adopted.
+     * Takes the others out of added entries, and gives their paths. */
     private List<Path> withoutPasswords(HashedLeaves hashed) {
         if (edits.isEmpty()) {
             return List.of();
         }
-        PresentTree open = hashed.withoutMasks(given.model(), present);
+        PresentTree open = hashed.withoutAny(given.model(), present);
         edits.replaceAll(edit -> edit instanceof Edit.Delete
                         && Nodes.isEntity(PathResolver.logged(given.model(), edit.path()))
                 ? new Edit.Delete(
@@ -173,9 +174,10 @@ final class DriftCheck {
         return edits.stream()
                 .filter(edit ->
                         edit.before() != null && hashed.contains(PathResolver.logged(given.model(), edit.path())))
+                .filter(edit -> edit instanceof Edit.Delete
+                        || HashedLeaves.isMask(String.valueOf(edit.before()))
+                        || !memory.within(edit.path()).isEmpty())
                 .map(Edit::path)
-                .filter(leaf -> open.json(given.model(), leaf).isEmpty()
-                        || !memory.within(leaf).isEmpty())
                 .toList();
     }
 

@@ -136,6 +136,7 @@ public final class SentRevisions {
             snapshots.clear();
             snapshots.put(now.revision(), now);
             confirmed = now.revision();
+            fresh = null;
             originals.headMap(now.revision()).clear();
         }
     }

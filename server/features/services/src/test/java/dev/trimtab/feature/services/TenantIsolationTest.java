@@ -46,6 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One tenant cannot stop the device {@code core}, which refuses the number 666. */
@@ -235,6 +236,27 @@ class TenantIsolationTest {
                 .until(() -> device().at("/port[name=up]/tagged").split(",", -1).length == 30);
         await().atMost(LONG)
                 .until(() -> SetAsideRecord.instances(lab.store, CORE).size() == 30);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"detached,false", "detached,true", "suspended,true"})
+    void entriesOfAnOwnedListReturnAlsoAfterARefusal(String mode, boolean isRefused) throws InterruptedException {
+        lab.commit(Lab.service(
+                "net", Lab.HEAD + "  - {name: acl, target: core, path: \"/acl[name=m1]\", owns-list: true}"));
+        addTheDevice(false);
+        device().configure("/acl[name=theirs]", "{}");
+        result(lab.commit(put("core", "/acl[name=p1]", "{}")));
+        result(lab.commit(net("a", "{'vlan':10}")));
+        assertThat(device().at("/acl")).doesNotContain("theirs");
+        device().refuseWhatHas(isRefused ? "theirs" : "666");
+
+        TargetResult first = result(lab.commit(put("acme", "/net[name=a]/service/mode", "'" + mode + "'")));
+        device().refuseWhatHas("666");
+        shutdown("p1");
+        southbound.correct(CORE);
+
+        assertThat(first.status()).as(first.message()).isEqualTo(isRefused ? Status.REFUSED : Status.APPLIED);
+        await().atMost(LONG).untilAsserted(() -> assertThat(device().at("/acl")).containsSubsequence("theirs", "p1"));
     }
 
     @Test
