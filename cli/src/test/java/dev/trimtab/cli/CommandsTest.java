@@ -462,7 +462,7 @@ class CommandsTest {
     @Test
     void modelIsAddedWithTheTextOfItsFiles() throws IOException {
         Path yang = Files.createDirectory(folder.resolve("yang"));
-        Files.writeString(yang.resolve("lamp@2026-01-01.yang"), "module lamp {}");
+        Files.writeString(yang.resolve("lamp@2026-01-01.yang"), "module lamp { import types { prefix t; } }");
         Files.writeString(yang.resolve("types.yang"), "module types {}");
         Files.writeString(yang.resolve("README"), "no YANG");
         server.answer("PUT /api/v1/models/lamp/1.0.0?comment=light", 201, """
@@ -485,7 +485,7 @@ class CommandsTest {
         assertThat(run).isEqualTo(new CommandRun(0, "transaction 7 committed\n  system: revision 2\n", ""));
         assertThat(server.last().body()).isEqualTo("""
             {"source":[\
-            {"file-name":"lamp@2026-01-01.yang","text":"module lamp {}","implemented":true},\
+            {"file-name":"lamp@2026-01-01.yang","text":"module lamp { import types { prefix t; } }","implemented":true},\
             {"file-name":"types.yang","text":"module types {}","implemented":false}],\
             "title":"Lamps","preferred-module":["lamp"],"process":{"address":"plugins.example","port":9400}}\
             """);
@@ -500,7 +500,8 @@ class CommandsTest {
     @Test
     void modelIsReadFromFoldersInFoldersAndItsModulesAreChosenByPattern() throws IOException {
         Path deep = Files.createDirectories(folder.resolve("yang/a/b"));
-        Files.writeString(folder.resolve("yang/lamp.yang"), "module lamp {}");
+        Files.writeString(folder.resolve("yang/lamp.yang"), "module lamp { import other { prefix o; } }");
+        Files.writeString(deep.resolve("unneeded.yang"), "module unneeded {}");
         Files.writeString(deep.resolve("lamp-types@2026-01-01.yang"), "module lamp-types {}");
         Files.writeString(deep.resolve("other.yang"), "module other {}");
 
@@ -512,7 +513,8 @@ class CommandsTest {
         assertThat(sources.findValuesAsText("implemented")).containsExactly("true", "true", "false");
 
         Files.writeString(deep.resolve("lamp.yang"), "module lamp {}");
-        assertThat(addLamp(folder.resolve("yang").toString()).err()).contains("two files have the same name");
+        assertThat(addLamp(folder.resolve("yang").toString()).err())
+                .containsSubsequence("yang/lamp.yang is used, not", "a/b/lamp.yang");
     }
 
     @Test

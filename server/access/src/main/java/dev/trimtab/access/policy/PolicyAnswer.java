@@ -5,7 +5,6 @@ import dev.trimtab.core.authz.Grant;
 import dev.trimtab.core.authz.PathRule;
 import dev.trimtab.core.authz.PathRule.Effect;
 import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.target.catalog.RolePermission;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -40,11 +39,7 @@ final class PolicyAnswer {
                 case "deny" -> Effect.DENY;
                 default -> throw wrong(rule);
             };
-            String path = text(rule, "path");
-            if (effect == Effect.DENY
-                    || RolePermission.path(path).isPresent()) { // a stored allow that is no path allows nothing
-                all.add(new PathRule(effect, Path.parse(path)));
-            }
+            all.add(new PathRule(effect, Path.parse(text(rule, "path"))));
         }
         return all;
     }
