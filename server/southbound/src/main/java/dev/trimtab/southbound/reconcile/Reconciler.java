@@ -357,14 +357,14 @@ public final class Reconciler implements Runnable {
 
     /** The refusal of a confirmed commit stands as a whole, and so does an adapter's: it tells by itself what has arrived. */
     private boolean maySetAside(TargetSnapshot intended) throws BackendUnavailableException {
-        return !planner.isAdapter() && TimedCommit.deadline(context, intended).isEmpty();
+        return TimedCommit.deadline(context, intended).isEmpty() && (state.isSendingToDevice || !planner.isAdapter());
     }
 
     private void noteUnanswered(TargetSnapshot intended, Backlog.Waiting waiting, BackendUnavailableException failure) {
         try {
             if ((failure.isUnanswered() || backend.session() != session)
                     && state.isSendingToDevice
-                    && TimedCommit.deadline(context, intended).isEmpty()) {
+                    && maySetAside(intended)) {
                 setAside.unanswered(intended, waiting.steps(), reason(failure));
             }
         } catch (BackendUnavailableException _) {
@@ -380,8 +380,8 @@ public final class Reconciler implements Runnable {
                 backlog.signal();
                 return 0;
             }
-        } catch (BackendUnavailableException e) {
-            return unavailable(e);
+        } catch (BackendUnavailableException _) {
+            // The refusal stands as a whole until the next try.
         }
         return refused(intended, waiting, refusal);
     }
