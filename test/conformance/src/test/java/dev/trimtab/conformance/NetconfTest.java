@@ -419,7 +419,7 @@ class NetconfTest {
     private List<String> drift() {
         JsonNode drift = send("GET", "/api/v1/targets/" + name + "/drift", "");
         assertThat(drift.has("checked")).as("%s", drift).isTrue();
-        return drift.findValuesAsText("path");
+        return drift.path("edits").findValuesAsText("path");
     }
 
     private void awaitInSync() {
