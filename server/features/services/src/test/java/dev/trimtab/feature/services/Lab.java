@@ -174,7 +174,7 @@ final class Lab implements AutoCloseable {
     private Consumer<Targets> beforeReplay = _ -> {};
 
     Lab() {
-        start();
+        start(beforeReplay, true);
         commit(
                 target("acme", "nets"),
                 target("globex", "nets"),
@@ -186,10 +186,6 @@ final class Lab implements AutoCloseable {
     private static ServedModel model(String name, String version, String text) {
         return ServedModel.of(LoadedModel.load(new ModelDescription(
                 new ModelId(name, version), name, List.of(new YangSource(name + ".yang", text, true)))));
-    }
-
-    private void start() {
-        start(beforeReplay, true);
     }
 
     private void start(Consumer<Targets> beforeReplay, boolean hasServices) {
@@ -220,7 +216,7 @@ final class Lab implements AutoCloseable {
     void restart(Consumer<Targets> follower) {
         beforeReplay = follower;
         close();
-        start();
+        start(beforeReplay, true);
     }
 
     static Operation target(String name, String model, String... labels) {
