@@ -82,6 +82,13 @@ components:
       in: query
       description: Path with keys, such as /site[site-id=berlin]/slice; everything when left out.
       schema: {type: string}
+    selector:
+      name: selector
+      in: query
+      description: >-
+        Chooses targets by their labels, as in Kubernetes: `region=north,role in (leaf,spine),!lab`. `*` is all. Every target has the labels
+        `trimtab/name`, `trimtab/model` and `trimtab/version`. It matches only what you may read; if that is nothing, the answer is 404.
+      schema: {type: string, minLength: 1, maxLength: 4096}
     required-path:
       name: path
       in: query

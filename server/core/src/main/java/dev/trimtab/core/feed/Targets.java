@@ -1,6 +1,8 @@
 package dev.trimtab.core.feed;
 
 import dev.trimtab.core.feed.TargetView.OperationalSnapshot;
+import dev.trimtab.core.target.Selector;
+import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
@@ -148,6 +150,20 @@ public final class Targets {
     /** Settings of a target; empty for {@code system} and for one that does not exist. */
     public Optional<TargetSettings> settings(TargetId target) {
         return Optional.ofNullable(settings.get(target));
+    }
+
+    /** The labels of all targets, as they are now. */
+    public TargetLabels labels() {
+        return new TargetLabels(require(TargetId.SYSTEM).snapshot());
+    }
+
+    /** The targets that match, in the order of their names, whoever may see them. Those that are {@link #loading} are among them. */
+    public List<TargetId> matching(Selector selector) {
+        TargetLabels labels = labels();
+        return settings.keySet().stream()
+                .filter(target -> selector.matches(labels.of(target)))
+                .sorted()
+                .toList();
     }
 
     /** The names of a target's backends. */

@@ -11,7 +11,9 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.audit.AuditEvent.Outcome;
+import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
@@ -100,6 +102,23 @@ public final class ReadService {
     public List<VisibleTarget> every(Principal principal) {
         targets.requireLoaded(loading(principal)::contains);
         return all(principal, Action.READ);
+    }
+
+    /**
+     * The targets that match and of which {@code principal} may read anything, in the order of their names. One whose model is still
+     * being loaded is among them, and {@code Unavailable} when it is read or changed.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code NotFound} if there is none, whether or not hidden ones match
+     */
+    public List<TargetId> select(Principal principal, Selector selector) {
+        List<TargetId> selected = targets.matching(selector).stream()
+                .filter(target ->
+                        authorizer.decide(principal, Action.READ, target).allowsAnything())
+                .toList();
+        if (selected.isEmpty()) {
+            throw new Failure.NotFound("selector '" + selector + "' matches no target that you may read").asException();
+        }
+        return selected;
     }
 
     /** One target as {@code principal} may see it; empty if there is nothing that it may see. */

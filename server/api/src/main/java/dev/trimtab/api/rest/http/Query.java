@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.http;
 
+import dev.trimtab.core.target.Selector;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import io.javalin.http.Context;
@@ -101,6 +102,18 @@ public final class Query {
             // Told below, with the bounds.
         }
         throw Json.malformed("query parameter '" + name + "' is '" + text + "', not " + min + " to " + max);
+    }
+
+    /** The parameter {@code selector}, for {@code ReadService.select}; empty where it is not given. */
+    public Optional<Selector> selector() {
+        return Optional.ofNullable(text("selector")).map(Selector::parse);
+    }
+
+    /** The same where it must be there. */
+    public Selector requiredSelector() {
+        return selector()
+                .orElseThrow(() -> Json.malformed(
+                        "query parameter 'selector' is missing: such as region=north, or * for all targets"));
     }
 
     /** The revision of a target; empty where the parameter is not given. */

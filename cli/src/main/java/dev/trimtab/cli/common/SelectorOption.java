@@ -1,0 +1,28 @@
+package dev.trimtab.cli.common;
+
+import dev.trimtab.cli.client.Call;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Chooses targets by their labels. The server reads the selector; it refuses an empty one too. */
+public final class SelectorOption {
+    @Option(
+            names = {"-l", "--selector"},
+            paramLabel = "SELECTOR",
+            description = "the targets with these labels, such as region=north,role!=spine; '*' for all")
+    private @Nullable String text;
+
+    public boolean isGiven() {
+        return text != null;
+    }
+
+    /** Null if it is not given. */
+    public @Nullable String text() {
+        return text;
+    }
+
+    /** Adds the query parameter {@code selector}, if it is given. */
+    public <B, A> Call<B, A> addTo(Call<B, A> call) {
+        return call.query("selector", text);
+    }
+}

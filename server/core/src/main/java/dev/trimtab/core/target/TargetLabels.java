@@ -1,0 +1,66 @@
+package dev.trimtab.core.target;
+
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.common.QName;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
+
+/** The labels of targets in one configuration of {@code system}. It reads the tree itself, so it costs nothing to make one. */
+public final class TargetLabels {
+    /** The labels that every target has. No configured label has a slash. */
+    static final List<String> BUILT_IN = List.of("trimtab/name", "trimtab/model", "trimtab/version");
+
+    private static final Path TARGETS = Path.parse("/system/targets/target");
+
+    private final @Nullable MapNode entries;
+    private final QName list;
+    private final QName name;
+    private final NodeIdentifier label;
+    private final NodeIdentifier value;
+    private final Map<String, NodeIdentifier> builtIn = new HashMap<>();
+
+    public TargetLabels(TargetSnapshot system) {
+        Instance place = PathResolver.resolve(system.model(), TARGETS);
+        entries = (MapNode) system.read(place.id()).orElse(null);
+        list = place.schema().qname();
+        name = QName.create(list, "name");
+        label = new NodeIdentifier(QName.create(list, "label"));
+        value = new NodeIdentifier(QName.create(list, "value"));
+        BUILT_IN.forEach(one ->
+                builtIn.put(one, new NodeIdentifier(QName.create(list, one.substring(one.indexOf('/') + 1)))));
+    }
+
+    /** With those that are built in; none for {@code system}, and for a target that does not exist. */
+    public Map<String, String> of(TargetId target) {
+        MapEntryNode entry = entries == null
+                ? null
+                : entries.childByArg(NodeIdentifierWithPredicates.of(list, name, target.value()));
+        if (entry == null) {
+            return Map.of();
+        }
+        Map<String, String> labels = new HashMap<>();
+        builtIn.forEach((key, leaf) -> text(entry, leaf).ifPresent(text -> labels.put(key, text)));
+        if (entry.childByArg(label) instanceof MapNode configured) {
+            for (MapEntryNode one : configured.body()) {
+                text(one, value)
+                        .ifPresent(text -> labels.put(String.valueOf(one.name().getValue(name)), text));
+            }
+        }
+        return labels;
+    }
+
+    /** A draft may lack a mandatory leaf. */
+    private static Optional<String> text(MapEntryNode entry, NodeIdentifier leaf) {
+        return entry.findChildByArg(leaf).map(node -> node.body().toString());
+    }
+}
