@@ -107,7 +107,7 @@ components:
       description: Any JSON, as the model of the target has it.
     Operation:
       type: object
-      required: [operation, target, path]
+      required: [operation, path]
       additionalProperties: false
       properties:
         operation:
@@ -116,6 +116,7 @@ components:
           description: >-
             Create fails where something is there; update merges the value; replace makes it exactly the value. Allocate gives a leaf
             the next free value of its pool, after the other operations; its optional value is an object with `pool` and `length`.
-        target: {type: string}
-        path: {type: string, description: 'With keys, such as /site[site-id=berlin].'}
+        target: {type: string, description: Needed unless there is a selector.}
+        selector: {type: string, maxLength: 4096, description: 'Only in a transaction, in place of `target`: each target that this label selector matches.'}
+        path: {type: string, description: 'With keys, such as /site[site-id=berlin]. In a transaction, the key * is each entry that exists before it.'}
         value: {$ref: '#/components/schemas/Value'}

@@ -459,7 +459,7 @@ paths:
           in: query
           description: Only what ended so.
           schema: {type: string, enum: [done, denied, failed, unknown]}
-        - {name: text, in: query, description: 'Only what has this in it, such as a path.', schema: {type: string}}
+        - {name: text, in: query, description: 'Only what has this in it, such as a path or the name of a target.', schema: {type: string}}
         - name: since
           in: query
           description: Only what happened at this time or later.
@@ -520,6 +520,7 @@ components:
         outcome: {type: string, enum: [done, denied, failed, unknown]}
         what: {type: array, items: {type: string}, maxItems: 20}
         count: {type: integer, description: 'How many things it was; `what` has the first ones.'}
+        targets: {type: array, items: {type: string}, maxItems: 1000, description: 'The targets of a change, if `what` does not name them all. Further events have the rest.'}
         transaction: {type: integer, format: int64}
         recovered: {type: boolean, description: 'Made from the transaction, because its event was lost; `method`, `edge` and `address` are empty.'}
         previous: {type: string, description: The hash of the event before.}

@@ -7,9 +7,16 @@ paths:
       x-cacheable: true
       tags: [targets]
       summary: List the targets that you may read
-      parameters: [{$ref: '#/components/parameters/change-set'}]
+      parameters:
+        - {$ref: '#/components/parameters/change-set'}
+        - {$ref: '#/components/parameters/selector'}
+        - {name: search, in: query, description: Only those with this text in their name., schema: {type: string, maxLength: 63}}
+        - {name: sync, in: query, description: 'Only those whose `state.sync` is one of these, such as `drifted,unreachable`.', schema: {type: string}}
+        - {name: details, in: query, description: 'With settings, labels and state, as where one target is read.', schema: {type: boolean, default: false}}
+        - {$ref: '#/components/parameters/limit'}
+        - {name: cursor, in: query, description: '`next` of the page before.', schema: {type: string}}
       responses:
-        <<: *read
+        <<: *read-one
         '200':
           description: The targets, by name.
           content:
@@ -21,6 +28,8 @@ paths:
                 properties:
                   targets: {type: array, items: {$ref: '#/components/schemas/Target'}}
                   loading: {type: array, items: {type: string}, description: Targets whose model is still being loaded.}
+                  count: {type: integer, description: 'With a limit: how many all pages have together.'}
+                  next: {type: string, description: The `cursor` of the next page; left out on the last.}
     post:
       operationId: addTarget
       x-right: conditional
@@ -600,6 +609,10 @@ components:
         transaction: {type: integer, format: int64, description: The newest one that changed it; left out when there is none.}
         time: {type: string, format: date-time, description: When that was.}
         description: {type: string, description: 'Only where one target is read, as the next one.'}
+        label:
+          type: array
+          description: What selectors choose it by.
+          items: {title: TargetLabel, type: object, required: [name, value], properties: {name: {type: string}, value: {type: string}}}
         connection: {type: object, description: 'How to reach the backend, where there is one.', additionalProperties: true}
         backend: {type: array, description: Further backends., items: {type: object, additionalProperties: true}}
         adapter-access: {type: object, description: 'The hosts, repositories and credentials that its adapters may use.', additionalProperties: true}

@@ -283,6 +283,7 @@ components:
           description: At which revision a target must be, by its name.
           additionalProperties: {type: integer, format: int64, minimum: 0}
         comment: {type: string, description: Why.}
+        matched: {type: string, description: That of a dry run. The transaction is refused if its selectors and wildcards match something else by now.}
     Difference:
       type: object
       required: [target, from, to, edits]

@@ -12,10 +12,12 @@ paths:
       description: Those that the caller may see, the worst first, each with the alarms that it causes. The whole list is `/system/alarms` of the target `system`.
       parameters:
         - {name: target, in: query, description: Only those of this target., schema: {type: string}}
+        - {$ref: '#/components/parameters/selector'}
+        - {name: offset, in: query, description: How many to skip; for the next page., schema: {type: integer, minimum: 0, default: 0}}
         - {name: shelved, in: query, description: The shelved ones instead of the others., schema: {type: boolean, default: false}}
         - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 0, maximum: 1000, default: 200}}
       responses:
-        <<: *read
+        <<: *read-one
         '200':
           description: The list.
           content:

@@ -50,6 +50,11 @@ public record ConfigPath(String text) {
         return new ConfigPathSyntax(text).elements();
     }
 
+    /** Whether a key is {@code *}. */
+    public boolean hasWildcard() {
+        return elements().stream().anyMatch(element -> element.keys().containsValue("*"));
+    }
+
     /** A sentence for each key in quotes, as XPath has them: here the quotes are part of the key. */
     public List<String> warnings() {
         return elements().stream()

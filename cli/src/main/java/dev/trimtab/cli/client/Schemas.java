@@ -5,6 +5,7 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.contract.models.ModelsApi;
 import dev.trimtab.contract.targets.TargetDto;
+import dev.trimtab.contract.targets.TargetListDto;
 import dev.trimtab.contract.targets.TargetsApi;
 
 /** What the model of a target says about its nodes. */
@@ -27,6 +28,19 @@ public final class Schemas {
     public static Schemas of(ApiClient api, String target) {
         TargetDto found = Call.of(TargetsApi.GET_TARGET, target).send(api);
         return of(api, found.model(), found.version());
+    }
+
+    /** Those of the first target that a selector matches. */
+    public static Schemas ofFirst(ApiClient api, String selector) {
+        TargetListDto list = Call.of(TargetsApi.LIST_TARGETS)
+                .query("selector", selector)
+                .query("limit", 1)
+                .send(api);
+        return of(
+                api,
+                list.targets().isEmpty()
+                        ? list.loadingOrEmpty().getFirst()
+                        : list.targets().getFirst().name());
     }
 
     /** Those of one version of a model. */

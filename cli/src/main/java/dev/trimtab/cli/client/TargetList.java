@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
-import dev.trimtab.contract.targets.TargetDto;
 import dev.trimtab.contract.targets.TargetListDto;
 import dev.trimtab.contract.targets.TargetsApi;
 import java.util.HashMap;
@@ -26,16 +25,10 @@ public final class TargetList {
      *
      * <p>What is observed is in the tree of the target {@code system}. Who may not read that gets the targets without it.
      */
-    public JsonNode all() {
-        JsonNode document = Call.of(TargetsApi.LIST_TARGETS).json(api);
-        JsonNode targets = document.path("targets");
-        Map<String, JsonNode> states = new HashMap<>();
-        for (TargetDto target : TargetListDto.of(document).targets()) {
-            if (target.name().equals(SYSTEM)) {
-                states = states(target.url());
-            }
-        }
-        for (JsonNode target : targets) {
+    public JsonNode read(Call<?, TargetListDto> list) {
+        JsonNode document = list.json(api);
+        Map<String, JsonNode> states = states();
+        for (JsonNode target : document.path("targets")) {
             JsonNode state = states.get(target.path("name").asText());
             if (state != null && target instanceof ObjectNode object) {
                 object.set("state", state);
@@ -44,9 +37,10 @@ public final class TargetList {
         return document;
     }
 
-    private Map<String, JsonNode> states(String systemUrl) {
+    private Map<String, JsonNode> states() {
         Map<String, JsonNode> states = new HashMap<>();
         try {
+            String systemUrl = Call.of(TargetsApi.GET_TARGET, SYSTEM).send(api).url();
             var request = ApiRequest.get(systemUrl + "/system/targets/target").query("content", "state");
             for (JsonNode target : api.send(request).body()) {
                 if (target.has("state")) {

@@ -30,7 +30,7 @@ public final class ChangePrinter {
     /** The difference of a dry run, then what its adapters would do, and last, above the question, what it would destroy. */
     List<String> plan(ApiChangeDto change) {
         return Stream.of(
-                        ChangeText.difference(change.targets()),
+                        change.groups() == null ? ChangeText.difference(change.targets()) : ChangeText.groups(change),
                         ChangeText.transfers(change.transfersOrEmpty()),
                         ChangeText.previews(change.previewsOrEmpty()),
                         ChangeText.objections(change.objectionsOrEmpty()),

@@ -30,6 +30,9 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     /** The name of the one command that needs no login. */
     public static final String LOGIN = "login";
 
+    /** Of the violations of several targets, which are often all alike. */
+    private static final int SHOWN_MAX = 20;
+
     @Override
     public int handleParseException(ParameterException wrong, String[] words) {
         CommandLine command = wrong.getCommandLine();
@@ -113,7 +116,11 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         lines.add("trimtab: " + sentence(problem));
         boolean ofOneTarget =
                 problem.violations().stream().map(Violation::target).distinct().count() == 1;
-        problem.violations().forEach(violation -> lines.add(line(violation, ofOneTarget)));
+        int shown = ofOneTarget ? problem.violations().size() : SHOWN_MAX;
+        problem.violations().stream().limit(shown).forEach(violation -> lines.add(line(violation, ofOneTarget)));
+        if (problem.violations().size() > shown) {
+            lines.add("  and " + (problem.violations().size() - shown) + " more; -o json lists all");
+        }
         if (problem.document().path("faults").size() > 1) {
             problem.document().path("faults").forEach(fault -> lines.add("  " + fault(fault)));
         }

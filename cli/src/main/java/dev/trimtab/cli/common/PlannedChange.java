@@ -3,6 +3,7 @@ package dev.trimtab.cli.common;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.client.Answer;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
@@ -10,11 +11,15 @@ import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
 /** Makes a change of many operations: shows the difference first, asks, and commits just that difference or nothing. */
 public final class PlannedChange {
+    /** More time for a change that may be one of thousands of targets. */
+    public static final Duration MANY_TARGETS = Duration.ofMinutes(2);
+
     private final Terminal terminal;
     private final ChangePrinter printer;
 
@@ -38,7 +43,9 @@ public final class PlannedChange {
      * @throws dev.trimtab.client.RefusedException also when another change has come since the difference was shown
      */
     public int make(ApiClient api, ObjectNode body) throws IOException {
-        ApiRequest request = Call.of(TransactionsApi.COMMIT_TRANSACTION).request();
+        ApiRequest request = Call.of(TransactionsApi.COMMIT_TRANSACTION)
+                .longerBy(MANY_TARGETS)
+                .request();
         return make(api, request.body(body), plan -> request.body(basedOn(plan, body)));
     }
 
@@ -52,6 +59,11 @@ public final class PlannedChange {
         return make(api, request, _ -> request);
     }
 
+    /** Whether a person at a terminal waits for the question. */
+    public boolean canAsk() {
+        return terminal.isInteractive() && output.forPeople() && !options.yes() && !options.dryRun();
+    }
+
     /** Makes a change that was planned and looked at before, and asks again only before a destructive effect. */
     public int send(ApiClient api, ApiRequest planned) throws IOException {
         return output.make(api, planned, options);
@@ -62,8 +74,12 @@ public final class PlannedChange {
         if (!output.forPeople() && !options.yes() && !options.dryRun()) {
             throw new WrongInputException("a program cannot be asked: give --yes or --dry-run");
         }
-        JsonNode answer = api.send(request.query("dry-run", "true")).body();
+        Answer dryRun = api.send(request.query("dry-run", "true"));
+        JsonNode answer = dryRun.body();
         var plan = ApiChangeDto.of(answer);
+        if (plan.matched() != null) {
+            ChangeOutput.warn(terminal, dryRun);
+        }
         if (options.dryRun() || !plan.changed()) {
             return output.printPlan(answer);
         }
@@ -79,6 +95,9 @@ public final class PlannedChange {
     /** The plan's revisions are those that the change would lead to. */
     private static ObjectNode basedOn(ApiChangeDto plan, ObjectNode body) {
         ObjectNode based = body.deepCopy();
+        if (plan.matched() != null) {
+            based.put("matched", plan.matched());
+        }
         ObjectNode revisions = based.withObject("/revisions");
         plan.targets()
                 .forEach(

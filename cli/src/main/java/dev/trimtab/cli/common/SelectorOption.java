@@ -1,6 +1,11 @@
 package dev.trimtab.cli.common;
 
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.contract.targets.TargetListDto;
+import dev.trimtab.contract.targets.TargetsApi;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -24,5 +29,13 @@ public final class SelectorOption {
     /** Adds the query parameter {@code selector}, if it is given. */
     public <B, A> Call<B, A> addTo(Call<B, A> call) {
         return call.query("selector", text);
+    }
+
+    /** The names of the targets that it matches, for a request that takes no selector. */
+    public Set<String> names(ApiClient api) {
+        TargetListDto list = addTo(Call.of(TargetsApi.LIST_TARGETS)).send(api);
+        Set<String> names = new TreeSet<>(list.loadingOrEmpty());
+        list.targets().forEach(target -> names.add(target.name()));
+        return names;
     }
 }

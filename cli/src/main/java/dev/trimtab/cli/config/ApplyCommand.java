@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "",
             "A file has JSON, or YAML with one document or several. Each is an operation:",
             "",
-            "  target: acme",
+            "  target: acme                                   # or many, such as 'selector: region=north'",
             "  path: /traffic-class[traffic-class-id=gold]    # all of the target when left out",
             "  operation: update                              # or create, replace, delete, allocate; update when left out",
             "  value: {qci: 4, arp: 2}",
@@ -58,7 +58,15 @@ public final class ApplyCommand implements Callable<Integer> {
             description = "the files are configurations of this target")
     private String target = "";
 
-    @Option(names = "--replace", description = "with --target: what the files together leave out is deleted")
+    @Option(
+            names = {"-l", "--selector"},
+            paramLabel = "SELECTOR",
+            description = "the files are configurations of each target with these labels")
+    private String selector = "";
+
+    @Option(
+            names = "--replace",
+            description = "with --target or --selector: what the files together leave out is deleted")
     private boolean replace;
 
     @Option(
@@ -84,10 +92,13 @@ public final class ApplyCommand implements Callable<Integer> {
         if (files.isEmpty()) {
             throw new WrongInputException("give files with --file, or a plan with --plan");
         }
-        if (replace && target.isEmpty()) {
+        if (!target.isEmpty() && !selector.isEmpty()) {
+            throw new WrongInputException("--target and --selector exclude each other");
+        }
+        if (replace && target.isEmpty() && selector.isEmpty()) {
             throw new WrongInputException("--replace needs --target; in a file, write 'operation: replace'");
         }
-        var transaction = new FileTransaction(target, replace);
+        var transaction = new FileTransaction(target, selector, replace);
         for (Path file : allFiles()) {
             transaction.add(terminal.file(file));
         }
@@ -104,8 +115,8 @@ public final class ApplyCommand implements Callable<Integer> {
     }
 
     private int applyPlan(Path file) throws IOException {
-        if (!files.isEmpty() || !target.isEmpty() || replace) {
-            throw new WrongInputException("--plan goes with none of --file, --target and --replace");
+        if (!files.isEmpty() || !target.isEmpty() || !selector.isEmpty() || replace) {
+            throw new WrongInputException("--plan goes with none of --file, --target, --selector and --replace");
         }
         ApiRequest request = SavedPlan.request(terminal, file);
         try (ApiClient api = server.connect()) {

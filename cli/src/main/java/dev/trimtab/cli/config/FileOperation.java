@@ -17,15 +17,17 @@ import org.jspecify.annotations.Nullable;
  * One operation of {@code apply}, before its value has types.
  *
  * @param file the name of the file that it is from
+ * @param target empty if it has a selector
  * @param kind create, update, replace, delete or allocate; the server refuses any other
  */
 record FileOperation(
         String file,
         String kind,
         String target,
+        String selector,
         ConfigPath path,
         @Nullable Node value) {
-    private static final List<String> MEMBERS = List.of("operation", "target", "path", "value");
+    private static final List<String> MEMBERS = List.of("operation", "target", "selector", "path", "value");
 
     /**
      * Reads an operation. What is left out has its default; what is there but blank is refused.
@@ -33,7 +35,8 @@ record FileOperation(
      * @throws DocumentException for what is no operation
      */
     static FileOperation of(String file, Node node) {
-        if (!(node instanceof Node.Mapping object) || !object.members().containsKey("target")) {
+        if (!(node instanceof Node.Mapping object)
+                || !(object.members().containsKey("target") || object.members().containsKey("selector"))) {
             throw new DocumentException(
                     node.line(), "an operation has no 'target'; is it a configuration? then give --target");
         }
@@ -49,7 +52,12 @@ record FileOperation(
                     "the value is blank; write \"\" for an empty text, or 'operation: delete' without it");
         }
         return new FileOperation(
-                file, text(object, "operation", "update"), text(object, "target", ""), path(object), value);
+                file,
+                text(object, "operation", "update"),
+                text(object, "target", ""),
+                text(object, "selector", ""),
+                path(object),
+                value);
     }
 
     private static ConfigPath path(Node.Mapping object) {
@@ -79,7 +87,9 @@ record FileOperation(
 
     /** As {@code POST /api/v1/transactions} takes it. */
     ObjectNode json(ModelNode root) {
-        ObjectNode json = new OperationDto(kind, target, path.text()).toJson();
+        ObjectNode json = new OperationDto(
+                        kind, target.isEmpty() ? null : target, selector.isEmpty() ? null : selector, path.text(), null)
+                .toJson();
         Node given = value;
         if (given != null && kind.equals("allocate")) {
             json.set("value", given.json()); // options, which are no value of the model

@@ -22,6 +22,7 @@ import java.util.Map;
 /** The one transaction that the files of {@code apply} make together. */
 final class FileTransaction {
     private final String target;
+    private final String selector;
     private final boolean replace;
     private final List<FileOperation> operations = new ArrayList<>();
     private final ObjectNode beside = Json.object();
@@ -29,10 +30,11 @@ final class FileTransaction {
     /**
      * A transaction without operations.
      *
-     * @param target whose configuration the files are; empty if they have operations
+     * @param target whose configuration the files are; empty if they have operations, or with a selector
      * @param replace whether the files together are all of that configuration
      */
-    FileTransaction(String target, boolean replace) {
+    FileTransaction(String target, String selector, boolean replace) {
+        this.selector = selector;
         this.target = target;
         this.replace = replace;
     }
@@ -53,11 +55,12 @@ final class FileTransaction {
     }
 
     private void add(String file, Node part) {
-        if (!target.isEmpty()) {
+        if (!target.isEmpty() || !selector.isEmpty()) {
             if (!(part instanceof Node.Mapping)) {
                 throw new DocumentException(part.line(), "a configuration is an object, such as 'name: value'");
             }
-            operations.add(new FileOperation(file, replace ? "replace" : "update", target, ConfigPath.ROOT, part));
+            operations.add(
+                    new FileOperation(file, replace ? "replace" : "update", target, selector, ConfigPath.ROOT, part));
         } else if (part instanceof Node.Mapping object
                 && object.members().get("operations") instanceof Node.Sequence list) {
             list.items().forEach(item -> operations.add(FileOperation.of(file, item)));
@@ -91,11 +94,14 @@ final class FileTransaction {
     /** The body of {@code POST /api/v1/transactions}; asks the server for the types of the values. */
     ObjectNode body(ApiClient api) {
         Map<String, ModelNode> models = addedTargets(api);
+        Map<String, ModelNode> selected = new HashMap<>();
         ObjectNode body = Json.object();
         ArrayNode all = body.putArray("operations");
         for (FileOperation operation : operations) {
-            ModelNode root =
-                    models.computeIfAbsent(operation.target(), name -> ModelNode.root(() -> Schemas.of(api, name)));
+            ModelNode root = operation.selector().isEmpty()
+                    ? models.computeIfAbsent(operation.target(), name -> ModelNode.root(() -> Schemas.of(api, name)))
+                    : selected.computeIfAbsent(
+                            operation.selector(), text -> ModelNode.root(() -> Schemas.ofFirst(api, text)));
             ObjectNode json = operation.json(root);
             if (replace && !all.isEmpty()) {
                 merge(all.get(0).withObjectProperty("value"), json.withObjectProperty("value"), root, operation.file());

@@ -7,6 +7,7 @@ import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.Schemas;
 import dev.trimtab.cli.common.InputFile;
+import dev.trimtab.cli.common.TargetsOption;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.value.ModelNode;
 import dev.trimtab.cli.value.TypedValues;
@@ -15,6 +16,7 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
@@ -84,10 +86,20 @@ final class ValueArguments {
     }
 
     /** A leaf and a leaf-list have nothing to merge: they are put. An object that is merged deletes its members that are null. */
-    Call<JsonNode, ApiChangeDto> request(ApiClient api, String target) throws IOException {
-        ModelNode at = ModelNode.root(() -> Schemas.of(api, target)).at(replace ? path.requireNotBlank() : path);
-        JsonNode body = TypedValues.of(value(), at, replace ? Nulls.DROP : Nulls.KEEP);
+    Call<?, ApiChangeDto> request(ApiClient api, TargetsOption targets) throws IOException {
+        boolean isMany = targets.isSelector() || path.hasWildcard();
+        String target = targets.name();
+        String selector = targets.selector().text();
+        ModelNode at = ModelNode.root(() -> selector == null ? Schemas.of(api, target) : Schemas.ofFirst(api, selector))
+                .at(replace || isMany ? path.requireNotBlank() : path);
+        Node value = value();
+        Nulls nulls = replace ? Nulls.DROP : isMany ? Nulls.REFUSE : Nulls.KEEP;
+        JsonNode body = InputFile.naming("VALUE", () -> TypedValues.of(value, at, nulls));
         boolean merged = !replace && (body.isObject() || hasObjects(body));
+        if (isMany) {
+            return WriteCommands.transaction(
+                    targets, new OperationDto(merged ? "update" : "replace", path.text()).withValue(body));
+        }
         return merged
                 ? Call.at(TargetsApi.UPDATE_DATA, target, path)
                         .query("create", "true")

@@ -3,8 +3,11 @@ package dev.trimtab.cli.config;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.common.PlannedChange;
+import dev.trimtab.cli.common.TargetsOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.client.Json;
+import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionRequestDto;
@@ -19,27 +22,57 @@ public final class WriteCommands {
         set.describe(
                 "Writes a value.",
                 "Example: trimtab set --target acme '/traffic-class[traffic-class-id=gold]' '{\"qci\": 4, \"arp\": 2}'",
+                "Many:    trimtab set -l region=north '/interfaces/interface[name=*]/config/mtu' 9000",
                 "A VALUE that begins with a hyphen comes after --, and a member that is null is deleted.");
-        var target = set.target();
+        var targets = set.options(new TargetsOption());
         var value = set.options(new ValueArguments(set.terminal()));
-        set.changes(api -> value.request(api, target.get()));
+        changes(set, api -> value.request(api, targets));
     }
 
     public static void delete(Declaration delete) {
         delete.describe("Deletes a value and everything below it.");
-        var target = delete.target();
+        var targets = delete.options(new TargetsOption());
         var path = delete.argument("PATH", "such as /site[site-id=a]/slice[slice-id=b]", ConfigPath.class);
-        delete.changes(
-                _ -> Call.at(TargetsApi.DELETE_DATA, target.get(), path.get().requireNotBlank()));
+        changes(
+                delete,
+                _ -> targets.isSelector() || path.get().hasWildcard()
+                        ? transaction(
+                                targets,
+                                new OperationDto(
+                                        "delete", path.get().requireNotBlank().text()))
+                        : Call.at(
+                                TargetsApi.DELETE_DATA,
+                                targets.name(),
+                                path.get().requireNotBlank()));
+    }
+
+    /** One operation with a selector or wildcards. */
+    static Call<?, ApiChangeDto> transaction(TargetsOption targets, OperationDto operation) {
+        var placed = targets.isSelector()
+                ? operation.withSelector(targets.selector().text())
+                : operation.withTarget(targets.name());
+        return Call.of(TransactionsApi.COMMIT_TRANSACTION)
+                .body(new TransactionRequestDto(List.of(placed)))
+                .longerBy(PlannedChange.MANY_TARGETS);
+    }
+
+    private static void changes(Declaration command, Declaration.Step<Call<?, ?>> request) {
+        PlannedChange change = command.options(new PlannedChange(command.terminal()));
+        command.runs(api -> {
+            Call<?, ?> call = request.get(api);
+            return call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION) && change.canAsk()
+                    ? change.make(api, (ObjectNode) call.request().body())
+                    : change.send(api, call.request());
+        });
     }
 
     public static void diff(Declaration diff) {
         diff.describe(
                 "Shows what a set would change, and every rule it would break; nothing is changed.",
                 "Of a delete, 'trimtab delete --dry-run' shows the same. NO_COLOR=1 leaves the colours out.");
-        var target = diff.target();
+        var targets = diff.options(new TargetsOption());
         var value = diff.options(new ValueArguments(diff.terminal()));
-        diff.prints(api -> value.request(api, target.get()).query("dry-run", true), diff.printer()::wouldChange);
+        diff.prints(api -> value.request(api, targets).query("dry-run", true), diff.printer()::wouldChange);
     }
 
     public static void allocate(Declaration allocate) {
@@ -58,7 +91,7 @@ public final class WriteCommands {
             pool.get().ifPresent(part -> wanted.put("pool", part));
             length.get().ifPresent(bits -> wanted.put("length", bits));
             List<OperationDto> operations = paths.get().stream()
-                    .map(path -> new OperationDto("allocate", target.get(), path.text(), wanted))
+                    .map(path -> new OperationDto("allocate", target.get(), null, path.text(), wanted))
                     .toList();
             return Call.of(TransactionsApi.COMMIT_TRANSACTION).body(new TransactionRequestDto(operations));
         });

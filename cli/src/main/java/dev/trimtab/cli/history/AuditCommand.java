@@ -3,21 +3,24 @@ package dev.trimtab.cli.history;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.Pages;
+import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.identity.AuditEventDto;
 import dev.trimtab.contract.identity.AuditGapDto;
 import dev.trimtab.contract.identity.AuditPageDto;
 import dev.trimtab.contract.identity.IdentityApi;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** {@code audit}. */
 public final class AuditCommand {
-    /** Events have no field for targets. These are the places where their text names one. */
+    /** Only a large change lists its targets. These are the places where the text of an event names one. */
     private static final String BEFORE_TARGET = String.join(
             "|",
             "^(?:create|update|replace|delete|allocate|require|read|call) ",
@@ -26,12 +29,15 @@ public final class AuditCommand {
             "^[A-Z]+ /[^/]+/v\\d+\\.[^/]+/",
             " /system/targets/target\\[name=");
 
+    private static final Pattern TARGET = Pattern.compile("(?=(?:" + BEFORE_TARGET + ")([a-z0-9.-]+))");
+
     private AuditCommand() {}
 
     public static void declare(Declaration audit) {
         audit.describe("Lists who did or tried what, the newest first; for auditors and administrators.");
         var limit = audit.option("--limit COUNT", "how many at most; default 20", 20);
         var target = audit.optionalTarget("only events that name this target");
+        var selector = audit.options(new SelectorOption());
         var user = audit.option("--by USER", "only what this user did");
         var action = audit.option("--action ACTION", "only this: sign-in, read, change, rollback, administer or call");
         var outcome = audit.option("--outcome OUTCOME", "only what ended so: done, denied, failed or unknown");
@@ -48,17 +54,29 @@ public final class AuditCommand {
                             .filter("since", since.get())
                             .filter("until", until.get());
                     var pages = new Pages(api, search, "events");
-                    JsonNode list =
-                            (target.get().isEmpty() ? pages : pages.where(names(target.get()))).newest(limit.get());
+                    if (selector.isGiven() && !target.get().isEmpty()) {
+                        throw new WrongInputException("--target and --selector exclude each other");
+                    }
+                    Set<String> targets = selector.isGiven()
+                            ? selector.names(api)
+                            : target.get().isEmpty() ? Set.of() : Set.of(target.get());
+                    JsonNode list = (targets.isEmpty()
+                                    ? pages
+                                    : pages.where(event ->
+                                            targets(AuditEventDto.of(event)).anyMatch(targets::contains)))
+                            .newest(limit.get());
                     warnings(AuditPageDto.of(list)).forEach(audit.terminal()::warn);
                     return list;
                 },
                 list -> table(AuditPageDto.of(list)));
     }
 
-    private static Predicate<JsonNode> names(String target) {
-        Pattern pattern = Pattern.compile("(?:" + BEFORE_TARGET + ")" + Pattern.quote(target) + "(?![a-z0-9.-])");
-        return event -> AuditEventDto.of(event).what().stream().anyMatch(pattern.asPredicate());
+    private static Stream<String> targets(AuditEventDto event) {
+        return Stream.concat(
+                event.targetsOrEmpty().stream(),
+                event.what().stream()
+                        .flatMap(text -> TARGET.matcher(text).results())
+                        .map(match -> match.group(1)));
     }
 
     private static List<String> warnings(AuditPageDto list) {

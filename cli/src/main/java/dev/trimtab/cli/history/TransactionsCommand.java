@@ -7,6 +7,7 @@ import dev.trimtab.cli.client.Pages;
 import dev.trimtab.cli.common.ChangePrinter;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
@@ -19,6 +20,7 @@ import dev.trimtab.contract.transactions.TransactionPageDto;
 import dev.trimtab.contract.transactions.TransactionTargetDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** {@code transactions [[show] N]}. */
@@ -36,6 +38,7 @@ public final class TransactionsCommand {
         var limit = command.option("--limit COUNT", "how many at most; default 20", 20);
         var before = command.option("--before N", "only those before this transaction");
         var target = command.optionalTarget("only those that changed this target");
+        var selector = command.options(new SelectorOption());
         var path = command.optionOf(
                 "--path PATH", "only those that changed something there; needs a target", ConfigPath.class);
         var principal = command.option("--by USER", "only those of this user");
@@ -52,8 +55,14 @@ public final class TransactionsCommand {
                         .filter("comment", comment.get())
                         .filter("since", since.get())
                         .filter("until", until.get());
-                JsonNode list =
-                        new Pages(api, search, "transactions").newest(limit.get(), before.get(), SHORT_PAGES_MAX);
+                var pages = new Pages(api, search, "transactions");
+                if (selector.isGiven()) {
+                    Set<String> names = selector.names(api);
+                    pages = pages.where(one -> one.path("targets")
+                            .valueStream()
+                            .anyMatch(part -> names.contains(part.path("target").asText())));
+                }
+                JsonNode list = pages.newest(limit.get(), before.get(), SHORT_PAGES_MAX);
                 output.print(list, () -> table(TransactionPageDto.of(list), limit.get()));
             } else if (!index.get().matches("\\d+")) {
                 throw new WrongInputException("name one transaction by its number: transactions show N");
@@ -77,7 +86,13 @@ public final class TransactionsCommand {
         for (TransactionDto each : list.transactions()) {
             List<String> targets =
                     each.targets().stream().map(TransactionTargetDto::target).toList();
-            table.row(each.transaction(), each.time(), each.principal(), targets, backends(each), each.comment());
+            table.row(
+                    each.transaction(),
+                    each.time(),
+                    each.principal(),
+                    ChangeText.names(targets),
+                    backends(each),
+                    each.comment());
         }
         Lines lines = table.and();
         OldestTransactionDto oldest = list.oldest();

@@ -1,6 +1,7 @@
 package dev.trimtab.cli.request;
 
 import dev.trimtab.cli.common.ChangePrinter;
+import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
@@ -14,8 +15,8 @@ final class RequestText {
 
     static List<String> table(List<ApprovalDto> requests) {
         var table = new Table("request", "status", "author", "targets", "created", "comment");
-        requests.forEach(
-                one -> table.row(one.id(), one.status(), one.author(), one.targets(), one.created(), subject(one)));
+        requests.forEach(one -> table.row(
+                one.id(), one.status(), one.author(), ChangeText.names(one.targets()), one.created(), subject(one)));
         return table.lines();
     }
 

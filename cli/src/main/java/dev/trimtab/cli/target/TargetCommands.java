@@ -5,6 +5,7 @@ import dev.trimtab.cli.client.TargetList;
 import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
@@ -21,6 +22,7 @@ import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.MigrationDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.ParameterException;
 
 /** {@code targets}, {@code accounting}, {@code drift} and {@code migrate}. */
@@ -31,10 +33,26 @@ public final class TargetCommands {
         targets.describe(
                 "Lists what can be configured, and how its backend stands to its configuration. One target is shown with the systems behind its adapter.");
         var name = targets.optionalArgument("TARGET", "the target to show", "");
+        var selector = targets.options(new SelectorOption());
+        var search = targets.option("--search TEXT", "only those with this in their name");
+        var sync = targets.option("--sync STATES", "only those in one of these states, such as drifted,unreachable");
+        var limit = targets.optionOf("--limit COUNT", "how many at most, up to 1000; all without it", Integer.class);
+        var after = targets.option("--after NAME", "only those after this name; for the next page");
         targets.printsJson(
-                api -> name.get().isEmpty()
-                        ? new TargetList(api).all()
-                        : Call.of(TargetsApi.GET_TARGET, name.get()).json(api),
+                api -> {
+                    var all = Call.of(TargetsApi.LIST_TARGETS);
+                    var list = selector.addTo(all)
+                            .filter("search", search.get())
+                            .filter("sync", sync.get())
+                            .query("limit", limit.get().orElse(null))
+                            .filter("cursor", after.get());
+                    if (!name.get().isEmpty() && !list.equals(all)) {
+                        throw new WrongInputException("give the name of one target, or options that filter the list");
+                    }
+                    return name.get().isEmpty()
+                            ? new TargetList(api).read(list)
+                            : Call.of(TargetsApi.GET_TARGET, name.get()).json(api);
+                },
                 answer -> name.get().isEmpty() ? table(TargetListDto.of(answer)) : BackendState.lines(answer));
     }
 
@@ -53,6 +71,7 @@ public final class TargetCommands {
                     state.appliedRevision());
         }
         return table.and()
+                .addIf(list.next() != null, "{} in all; the next page: --after {}", list.count(), list.next())
                 .addEach("{} waits for its model to be loaded", list.loadingOrEmpty())
                 .addEach(
                         "the backend of {} has other modules than its model; 'targets NAME' lists them",
@@ -159,14 +178,23 @@ public final class TargetCommands {
         var model =
                 migrate.option("--all MODEL", "every target of the model that has another version; for a dry run only");
         var targets = migrate.arguments("TARGET", "0..*", "the targets to migrate", String.class);
-        migrate.changesWithoutAsking(_ -> {
-            if (targets.get().isEmpty() == model.get().isEmpty()) {
+        var selector = migrate.options(new SelectorOption());
+        migrate.changesWithoutAsking(api -> {
+            if (Stream.of(!targets.get().isEmpty(), !model.get().isEmpty(), selector.isGiven())
+                            .filter(given -> given)
+                            .count()
+                    != 1) {
                 throw new ParameterException(
-                        migrate.spec().commandLine(), "name the targets, or all of a model with --all");
+                        migrate.spec().commandLine(),
+                        "name the targets, or all of a model with --all, or give --selector");
             }
             var body = new MigrationDto(version.get());
             return Call.of(TransactionsApi.MIGRATE_TARGETS)
-                    .body(model.get().isEmpty() ? body.withTargets(targets.get()) : body.withModel(model.get()));
+                    .body(
+                            model.get().isEmpty()
+                                    ? body.withTargets(
+                                            selector.isGiven() ? List.copyOf(selector.names(api)) : targets.get())
+                                    : body.withModel(model.get()));
         });
     }
 }

@@ -3,6 +3,7 @@ package dev.trimtab.cli.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEditDto;
+import dev.trimtab.contract.common.ApiEditGroupDto;
 import dev.trimtab.contract.common.ApiEffectDto;
 import dev.trimtab.contract.common.ApiMigratedDto;
 import dev.trimtab.contract.common.ApiMigrationNoteDto;
@@ -15,7 +16,9 @@ import dev.trimtab.contract.common.ApiTransferDto;
 import dev.trimtab.contract.transactions.TransactionDto;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What a change led to, or would lead to; for people. */
@@ -39,14 +42,17 @@ public final class ChangeText {
         OTHER
     }
 
+    private static final int LISTED_MAX = 20;
+    private static final int NAMED_MAX = 5;
+
     private ChangeText() {}
 
-    /** {@code transaction 7 committed} and a line for each target. */
+    /** {@code transaction 7 committed} and a line for each target; of many, one for each outcome. */
     public static List<String> committed(ApiChangeDto change) {
         var lines = new Lines();
         if (change.changed()) {
             lines.add("transaction {} committed", change.transaction());
-            change.targets().forEach(target -> lines.add("  {}", target(target)));
+            lines.addIndented(outcomes(change.targets()));
         } else {
             lines.add("nothing to change");
         }
@@ -57,6 +63,41 @@ public final class ChangeText {
                     "it is undone at {} unless you run: trimtab pending confirm {}", pending.deadline(), pending.id());
         }
         return withAllocated(lines.toList(), change);
+    }
+
+    private static List<String> outcomes(List<ApiTargetChangeDto> targets) {
+        if (targets.size() <= LISTED_MAX) {
+            return targets.stream().map(ChangeText::target).toList();
+        }
+        Map<String, List<String>> byOutcome = new TreeMap<>();
+        targets.forEach(one -> byOutcome
+                .computeIfAbsent(one.statusOr("changed") + Plain.part(": {}", one.reason()), _ -> new ArrayList<>())
+                .add(one.target()));
+        return byOutcome.entrySet().stream()
+                .map(one -> Plain.line("{}: {}", names(one.getValue()), one.getKey()))
+                .toList();
+    }
+
+    /** Such as {@code 7 targets (a, b, c, d, e, ...)}. */
+    public static String names(List<String> targets) {
+        return targets.size() <= NAMED_MAX
+                ? Plain.of(targets)
+                : Plain.line("{} targets ({}, ...)", targets.size(), targets.subList(0, NAMED_MAX));
+    }
+
+    /** Each difference once, below the targets that have it. */
+    public static List<Line> groups(ApiChangeDto change) {
+        List<Line> lines = new ArrayList<>();
+        for (ApiEditGroupDto group : change.groupsOrEmpty()) {
+            lines.add(Line.of(
+                    Kind.OTHER,
+                    "{} in {}{}",
+                    group.count() == 1 ? "once" : group.count() + " times",
+                    names(group.targets()),
+                    group.edit().serviceOr(false) ? ", through services" : ""));
+            lines.addAll(edits(List.of(group.edit())));
+        }
+        return lines;
     }
 
     /** What a change or a dry run destroys, below a heading; no line if there is nothing. */

@@ -42,6 +42,7 @@ record AuditLine(long number, String hash, String text) {
         var what = line.putArray("what");
         event.what().forEach(what::add);
         line.put("count", event.count());
+        event.targets().forEach(target -> line.withArrayProperty("targets").add(target.value()));
         if (event.transaction() > 0) {
             line.put("transaction", event.transaction());
         }

@@ -203,9 +203,9 @@ public final class AuditLog implements Audit, AutoCloseable {
 
     private synchronized void addRecovered(List<CommittedTransaction> lost) {
         for (CommittedTransaction committed : lost) {
-            AuditLine line = files.add(History.time(committed), RecoveredEvent.of(committed), true);
+            long number = addRecovered(committed);
             if (coverage != null) {
-                coverage.add(committed.index(), line.number());
+                coverage.add(committed.index(), number);
             }
         }
         try {
@@ -215,6 +215,15 @@ public final class AuditLog implements Audit, AutoCloseable {
             coverage = null;
             throw new UncheckedIOException("the audit log cannot be completed from the transactions", e);
         }
+    }
+
+    /** Returns the number of its last event. */
+    private long addRecovered(CommittedTransaction committed) {
+        long number = 0;
+        for (AuditEvent event : RecoveredEvent.of(committed)) {
+            number = files.add(History.time(committed), event, true).number();
+        }
+        return number;
     }
 
     private Instant oldestKept() {
@@ -283,8 +292,7 @@ public final class AuditLog implements Audit, AutoCloseable {
                 continue;
             }
             if (own.test(committed)) {
-                AuditLine line = files.add(History.time(committed), RecoveredEvent.of(committed), true);
-                known.add(committed.index(), line.number());
+                known.add(committed.index(), addRecovered(committed));
             } else {
                 known.skipTo(committed.index() + 1);
             }

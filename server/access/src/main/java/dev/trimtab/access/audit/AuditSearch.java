@@ -121,6 +121,10 @@ record AuditSearch(AuditQuery query, BiConsumer<Instant, Instant> gaps) {
                 && query.outcome().stream()
                         .allMatch(is ->
                                 AuditEvent.word(is).equals(event.path("outcome").asText()))
-                && (query.text().isEmpty() || event.path("what").toString().contains(query.text()));
+                && (query.text().isEmpty()
+                        || event.path("what").toString().contains(query.text())
+                        || event.path("targets")
+                                .valueStream()
+                                .anyMatch(target -> target.asText().equals(query.text())));
     }
 }

@@ -155,7 +155,7 @@ final class CoreRoutes {
     private void targets() {
         var targets = new TargetResource(api.configurations(), services.kernel().reads());
         ModelWrites entries = api.writes(NodeUrls.OF_TARGETS);
-        routes.answer(TargetsApi.LIST_TARGETS, targets::list);
+        routes.answerJson(TargetsApi.LIST_TARGETS, targets::list);
         routes.delegate(TargetsApi.ADD_TARGET, entries::post);
         routes.answerJson(TargetsApi.GET_TARGET, targets::get);
         routes.delegate(TargetsApi.UPDATE_TARGET, entries::patch);

@@ -51,8 +51,8 @@ public final class RestApi {
         this.routes = routes;
         this.session = session;
         this.json = new TransactionJson(platform.base().backends(), platform.past());
-        this.changes = new Changes(
-                platform.kernel().transactions(), platform.changeRequests(), platform.backendService(), json, settings);
+        this.changes =
+                new Changes(platform.kernel(), platform.changeRequests(), platform.backendService(), json, settings);
         this.configurations = new Configurations(platform.kernel(), platform.past(), platform.changeSets());
         this.documents = new ApiDocuments(platform.kernel().models(), document);
         this.actions = new ActionResource(

@@ -111,7 +111,7 @@ public record ServerConfig(
      * The bounds.
      *
      * @param messageBytesMax largest request; {@code message-bytes-max}, 4 KiB to 1 GiB, default 64 MiB
-     * @param setOperationsMax most operations in one Set; {@code set-operations-max}, default 10,000
+     * @param setOperationsMax most operations in one Set; {@code set-operations-max}, default 100,000
      * @param commitTimeout longest wait for a commit; {@code commit-timeout-ms}, default 5 s
      * @param tokenLifetime how long a token of the server is good; {@code token-lifetime-minutes}, default 12 h
      * @param changesHeld newest changes held for followers; {@code changes-held}, default 16,384
@@ -258,7 +258,7 @@ public record ServerConfig(
                 CertificateFiles.among(settings.values),
                 new Limits(
                         settings.number("message-bytes-max", 4096, 1 << 30, 64 << 20),
-                        settings.number("set-operations-max", 1, 1_000_000, 10_000),
+                        settings.number("set-operations-max", 1, 1_000_000, 100_000),
                         Duration.ofMillis(settings.number("commit-timeout-ms", 100, 600_000, 5000)),
                         Duration.ofMinutes(settings.number("token-lifetime-minutes", 1, 525_600, 720)),
                         settings.number("changes-held", 16, 10_000_000, 16_384),
@@ -593,7 +593,8 @@ public record ServerConfig(
                     Path.of(text("plugins", "plugins")), hosts, new PluginBounds(PluginClient.DEFAULT, hooks));
         }
 
-        @Nullable String optional(String key) {
+        @Nullable
+        String optional(String key) {
             known.add(key);
             return values.get(key);
         }

@@ -10,6 +10,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ public final class Mistakes {
     private final List<Mistake> refused = new ArrayList<>();
     private final List<Mistake> broken = new ArrayList<>();
 
+    private final Map<TargetId, List<Mistake>> byTarget = new HashMap<>();
+
     public Mistakes(Command command) {
         this(command, false);
     }
@@ -45,7 +48,12 @@ public final class Mistakes {
     }
 
     public void add(Operation operation, Failure failure) {
-        refused.add(new Mistake(number(operation), operation.target(), failure));
+        note(refused, new Mistake(number(operation), operation.target(), failure));
+    }
+
+    private void note(List<Mistake> kind, Mistake mistake) {
+        kind.add(mistake);
+        byTarget.computeIfAbsent(mistake.target(), _ -> new ArrayList<>()).add(mistake);
     }
 
     /** Adds what goes wrong when something is done for an operation. */
@@ -67,7 +75,7 @@ public final class Mistakes {
     /** Adds what became of a target when all its operations were carried out. */
     public void add(TargetId target, List<Step> steps, Failure failure) {
         if (!(failure instanceof Failure.Invalid(TargetId _, List<Violation> violations))) {
-            broken.add(new Mistake(NO_OPERATION, target, failure));
+            note(broken, new Mistake(NO_OPERATION, target, failure));
             return;
         }
         var blame = new Blame();
@@ -79,7 +87,7 @@ public final class Mistakes {
                     .add(violation);
         }
         byOperation.forEach(
-                (operation, its) -> broken.add(new Mistake(operation, target, new Failure.Invalid(target, its))));
+                (operation, its) -> note(broken, new Mistake(operation, target, new Failure.Invalid(target, its))));
     }
 
     /** Operations that cannot be made, each by itself. */
@@ -92,31 +100,21 @@ public final class Mistakes {
         return sorted(broken.stream());
     }
 
-    private Stream<Mistake> all() {
-        return Stream.concat(refused.stream(), broken.stream());
-    }
-
     private static List<Mistake> sorted(Stream<Mistake> mistakes) {
         return mistakes.distinct().sorted(BY_OPERATION).toList();
     }
 
-    private boolean isEmpty() {
-        return refused.isEmpty() && broken.isEmpty();
-    }
-
     boolean has(TargetId target) {
-        return !isEmpty() && all().anyMatch(mistake -> mistake.target().equals(target));
+        return byTarget.containsKey(target);
     }
 
     /**
      * Refuses a target that has mistakes.
      *
-     * @throws MistakesException if there are any of this target
+     * @throws MistakesException with those of this target alone, since thousands of others may be refused after it
      */
     public void failIfAny(TargetId target) {
-        if (has(target)) {
-            failIfAny();
-        }
+        failIfAny(byTarget.getOrDefault(target, List.of()));
     }
 
     /**
@@ -125,14 +123,17 @@ public final class Mistakes {
      * @throws MistakesException if there are any
      */
     public void failIfAny() {
-        if (!tolerant && !isEmpty()) {
-            throw new MistakesException(first(), sorted(all()));
+        failIfAny(Stream.concat(refused.stream(), broken.stream()).toList());
+    }
+
+    private void failIfAny(List<Mistake> found) {
+        if (!tolerant && !found.isEmpty()) {
+            throw new MistakesException(first(found), sorted(found.stream()));
         }
     }
 
     /** Of the first target that has any: what is more than a broken rule, or else all violations. */
-    private Failure first() {
-        List<Mistake> found = all().toList();
+    private static Failure first(List<Mistake> found) {
         TargetId target = found.getFirst().target();
         List<Violation> violations = new ArrayList<>();
         for (Mistake mistake : found) {

@@ -22,6 +22,18 @@ public sealed interface Operation {
         return null;
     }
 
+    /** The same at another place. */
+    default Operation at(TargetId target, Path path) {
+        return switch (this) {
+            case Delete _ -> new Delete(target, path);
+            case Replace replace -> new Replace(target, path, replace.value());
+            case Update update -> new Update(target, path, update.value());
+            case Create create -> new Create(target, path, create.value());
+            case Allocate allocate -> new Allocate(target, path, allocate.wanted());
+            case Require require -> new Require(target, path, require.condition());
+        };
+    }
+
     /** Removes the node and all below it; wildcards remove every match; an absent node is no error. */
     record Delete(TargetId target, Path path) implements Operation {}
 

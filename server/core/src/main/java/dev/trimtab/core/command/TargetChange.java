@@ -1,9 +1,11 @@
 package dev.trimtab.core.command;
 
+import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,5 +105,14 @@ public record TargetChange(
     /** A change of a target that kept its model. */
     public TargetChange(ModelId model, Revision revision, List<Edit> edits) {
         this(model, revision, edits, Optional.empty());
+    }
+
+    /** The root of each target, and the places of its edits. */
+    public static Stream<Place> places(Map<TargetId, TargetChange> changes) {
+        return changes.entrySet().stream()
+                .flatMap(change -> Stream.concat(
+                                Stream.of(Path.ROOT),
+                                change.getValue().edits().stream().map(Edit::path))
+                        .map(path -> new Place(change.getKey(), path)));
     }
 }

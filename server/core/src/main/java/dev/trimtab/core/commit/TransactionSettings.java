@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * Bounds of the transaction service.
  *
- * @param operationsMax most operations in one command; default 10,000
+ * @param operationsMax most operations in one command, without its conditions; default 100,000
  * @param queueMax most commands that wait for the committer; default 10,000
  * @param batchMax most commands in one entry of the log; default 512
  * @param idempotencyKeysMax newest keys remembered; default 100,000, or one for each 8 KiB of a smaller heap
@@ -27,7 +27,7 @@ public record TransactionSettings(
         boolean pipelined,
         ModelBounds models) {
     public static final TransactionSettings DEFAULT = new TransactionSettings(
-            10_000,
+            100_000,
             10_000,
             512,
             keysForHeap(),

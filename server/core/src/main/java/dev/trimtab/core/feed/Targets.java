@@ -159,9 +159,8 @@ public final class Targets {
 
     /** The targets that match, in the order of their names, whoever may see them. Those that are {@link #loading} are among them. */
     public List<TargetId> matching(Selector selector) {
-        TargetLabels labels = labels();
-        return settings.keySet().stream()
-                .filter(target -> selector.matches(labels.of(target)))
+        return labels().matching(selector)
+                .filter(settings::containsKey)
                 .sorted()
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.trimtab.core.target;
 
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -8,12 +9,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** The labels of targets in one configuration of {@code system}. It reads the tree itself, so it costs nothing to make one. */
 public final class TargetLabels {
@@ -30,14 +34,28 @@ public final class TargetLabels {
     private final Map<String, NodeIdentifier> builtIn = new HashMap<>();
 
     public TargetLabels(TargetSnapshot system) {
-        Instance place = PathResolver.resolve(system.model(), TARGETS);
-        entries = (MapNode) system.read(place.id()).orElse(null);
+        this(system.model(), system.root());
+    }
+
+    /** @param root null for an empty configuration */
+    public TargetLabels(LoadedModel system, @Nullable NormalizedNode root) {
+        Instance place = PathResolver.resolve(system, TARGETS);
+        entries = (MapNode)
+                NormalizedNodes.findNode(root, place.id().getPathArguments()).orElse(null);
         list = place.schema().qname();
         name = QName.create(list, "name");
         label = new NodeIdentifier(QName.create(list, "label"));
         value = new NodeIdentifier(QName.create(list, "value"));
         BUILT_IN.forEach(one ->
                 builtIn.put(one, new NodeIdentifier(QName.create(list, one.substring(one.indexOf('/') + 1)))));
+    }
+
+    /** The targets that match, in no order. */
+    public Stream<TargetId> matching(Selector selector) {
+        return Stream.ofNullable(entries)
+                .flatMap(all -> all.body().stream())
+                .map(entry -> new TargetId(String.valueOf(entry.name().getValue(name))))
+                .filter(target -> selector.matches(of(target)));
     }
 
     /** With those that are built in; none for {@code system}, and for a target that does not exist. */

@@ -5,17 +5,28 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.audit.AuditEvent.Outcome;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
+import dev.trimtab.model.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Writes the outcomes of commands to the audit log. Dry runs change nothing and are told only if they are denied. */
 record CommandAudit(Audit audit) {
     void done(Command command, AuditEvent.Action action, CommitResult result) {
         if (!command.dryRun()) {
-            record(command, action, Outcome.DONE, result.index());
+            record(
+                    command,
+                    action,
+                    Outcome.DONE,
+                    result.index(),
+                    Stream.concat(
+                            TargetChange.places(result.targets()),
+                            result.hidden().keySet().stream().map(target -> new Place(target, Path.ROOT))));
             for (List<DestructiveEffect> some : Lists.partition(result.effects(), AuditEvent.WHAT_MAX)) {
                 List<String> what = some.stream().map(CommandAudit::words).toList();
                 audit.record(
@@ -33,11 +44,13 @@ record CommandAudit(Audit audit) {
     void failed(Command command, AuditEvent.Action action, Failure failure, boolean hidden) {
         Outcome outcome = hidden ? Outcome.DENIED : Outcome.of(failure);
         if (!command.dryRun() || outcome == Outcome.DENIED) {
-            record(command, action, outcome, 0);
+            record(command, action, outcome, 0, Stream.empty());
         }
     }
 
-    private void record(Command command, AuditEvent.Action action, Outcome outcome, long transaction) {
+    /** @param changed may be in other targets than the operations, through services */
+    private void record(
+            Command command, AuditEvent.Action action, Outcome outcome, long transaction, Stream<Place> changed) {
         // A condition changes nothing, and would stand before what is changed.
         List<Operation> writes = command.operations().stream()
                 .filter(operation -> !(operation instanceof Operation.Require))
@@ -48,7 +61,9 @@ record CommandAudit(Audit audit) {
                     .limit(AuditEvent.WHAT_MAX)
                     .map(CommandAudit::words)
                     .toList();
-            audit.record(new AuditEvent(command.principal(), action, what, operations.size(), outcome, transaction));
+            new AuditEvent(command.principal(), action, what, operations.size(), outcome, transaction)
+                    .naming(Stream.concat(operations.stream().map(one -> new Place(one.target(), one.path())), changed))
+                    .forEach(audit::record);
         }
     }
 

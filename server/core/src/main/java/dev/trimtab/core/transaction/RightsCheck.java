@@ -70,7 +70,9 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
 
     void checkBounds(Command command) {
         if (!command.is(Trait.UNDO)) { // one operation can add many entries, and their undo deletes each
-            checkCount(command.operations().size());
+            checkCount((int) command.operations().stream()
+                    .filter(operation -> !(operation instanceof Operation.Require))
+                    .count());
         }
         if (command.comment().length() > COMMENT_MAX || command.idempotencyKey().length() > KEY_MAX) {
             throw new Failure.Malformed(

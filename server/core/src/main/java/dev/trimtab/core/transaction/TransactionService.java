@@ -396,6 +396,10 @@ public final class TransactionService implements AutoCloseable {
         rights.checkCount(operations);
     }
 
+    int operationsMax() {
+        return settings.operationsMax();
+    }
+
     /** Commits what waits already and ends; later commands are refused. */
     @Override
     public void close() {

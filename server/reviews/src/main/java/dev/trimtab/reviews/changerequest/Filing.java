@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates change requests. Thread-safe. */
 public final class Filing {
+    private static final int DRAFT_OPERATIONS_MAX = 2500;
+
     private final Kernel kernel;
     private final ChangeSets changeSets;
     private final RequestStore requests;
@@ -64,12 +66,27 @@ public final class Filing {
         return request(author, changeSet, comment, false);
     }
 
-    /** Asks for the approval of a command. It is kept as a change set, unless that would make another difference. */
+    /** Asks for the approval of a command. It is kept as a change set, unless that would make another difference, or is too large. */
     public View request(Command command) {
         return ofUndoAlone(command)
+                .or(() -> ofManyTargets(command))
                 .map(needed -> file(command.principal(), command.comment(), needed, null))
                 .map(stored -> new View(stored.request(), stored.status(), false, true))
                 .orElseGet(() -> requestAsChangeSet(command));
+    }
+
+    /** A change set of so many targets would be beyond its limits, so the author sends the change again once it is approved. */
+    private Optional<Referral> ofManyTargets(Command command) {
+        boolean isLarge = command.operations().size() > DRAFT_OPERATIONS_MAX
+                && command.operations().stream()
+                                .map(Operation::target)
+                                .distinct()
+                                .count()
+                        > 1;
+        return isLarge
+                ? Referral.among(
+                        kernel.transactions().commit(command.asDryRun()).objections())
+                : Optional.empty();
     }
 
     /** Services tell an undo from its operations: only the undo gives adopted values back, for example. */

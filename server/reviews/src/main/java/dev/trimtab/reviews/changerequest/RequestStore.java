@@ -11,6 +11,8 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Lists;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.command.BlockedException;
@@ -46,18 +48,24 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The requests in the store, and their bounds. One for an approval has two records: a small one that the check reads, and one with its difference. One that a reviewer commits is the record of its change set. Thread-safe. */
+/** The requests in the store, and their bounds. One for an approval has two records: a small one that the check reads, and one with its difference, or several for a large one. One that a reviewer commits is the record of its change set. Thread-safe. */
 final class RequestStore {
     static final int COUNT_MAX = 500;
     static final int OPEN_OF_ONE_AUTHOR_MAX = 50;
     static final int BYTES_MAX = 1_000_000;
+    /** Of a difference in several targets, which is stored in parts. */
+    static final int IN_PARTS_BYTES_MAX = 8_000_000;
+
     static final int BYTES_TOGETHER_MAX = 16_000_000;
     private static final Duration KEPT = Duration.ofDays(30);
     private static final Comparator<Stored> NEWEST_FIRST =
@@ -151,10 +159,16 @@ final class RequestStore {
                     .map(one -> changes(one.set()))
                     .orElse(Map.of());
         }
-        return differences
-                .get(request.id())
-                .map(bytes -> decode(request, bytes).targets())
-                .orElse(Map.of());
+        Map<TargetId, TargetChange> changes = new TreeMap<>();
+        parts(request)
+                .forEach(part -> changes.putAll(decode(request, part.value()).targets()));
+        return changes;
+    }
+
+    /** The records of its difference: {@code ID}, {@code ID/1} and so on. */
+    private List<Table.Row<byte[]>> parts(ChangeRequest request) {
+        return Stream.concat(differences.find(request.id()).stream(), differences.rows(request.id() + "/").stream())
+                .toList();
     }
 
     /** A submitted change set has one operation for each leaf, so each is an edit. */
@@ -217,30 +231,52 @@ final class RequestStore {
 
     /** Takes secrets out of the differences of all requests for approval, and gives the ids of those that had some. Those of calls have none. */
     List<String> erase(Function<Transaction, Optional<Transaction>> eraser, boolean dryRun) {
-        List<String> ids = new ArrayList<>();
+        Set<String> ids = new LinkedHashSet<>();
         for (Table.Row<byte[]> row : differences.rows()) {
-            requests.get(row.id())
+            String id = row.id().split("/", 2)[0];
+            requests.get(id)
                     .filter(request -> !request.callsAction())
                     .flatMap(request -> eraser.apply(decode(request, row.value())))
                     .ifPresent(erased -> {
-                        ids.add(row.id());
+                        ids.add(id);
                         if (!dryRun) {
                             store.change(List.of(
                                     row.replacement(TransactionCodec.encode(erased)))); // fails only if it was removed
                         }
                     });
         }
-        return ids;
+        return List.copyOf(ids);
     }
 
     /** Adds one that its author commits. */
     void add(ChangeRequest request, Map<TargetId, TargetChange> changes) {
-        byte[] difference = TransactionCodec.encode(
-                new Transaction(0, request.created(), request.author(), "", IdempotencyKey.NONE, changes));
-        makeRoom(request.author(), difference.length, false);
-        if (!store.change(
-                List.of(requests.creation(request.id(), request), differences.creation(request.id(), difference)))) {
+        List<byte[]> parts = encode(request, List.copyOf(changes.entrySet()));
+        makeRoom(request.author(), parts.stream().mapToInt(part -> part.length).sum(), false);
+        List<RecordChange> records = new ArrayList<>(List.of(requests.creation(request.id(), request)));
+        for (int i = 0; i < parts.size(); i++) {
+            records.add(differences.creation(request.id() + (i == 0 ? "" : "/" + i), parts.get(i)));
+        }
+        if (!store.change(records)) {
             throw new IllegalStateException("there is a request " + request.id() + " already");
+        }
+    }
+
+    /** A difference in parts that each fit into a record, and have whole targets. */
+    private static List<byte[]> encode(ChangeRequest request, List<Map.Entry<TargetId, TargetChange>> changes) {
+        byte[] whole = TransactionCodec.encode(new Transaction(
+                0, request.created(), request.author(), "", IdempotencyKey.NONE, ImmutableMap.copyOf(changes)));
+        requireSize(whole.length, changes.size() > 1 ? IN_PARTS_BYTES_MAX : BYTES_MAX);
+        return whole.length <= BYTES_MAX
+                ? List.of(whole)
+                : Lists.partition(changes, Math.ceilDiv(changes.size(), 2)).stream()
+                        .flatMap(half -> encode(request, half).stream())
+                        .toList();
+    }
+
+    private static void requireSize(int bytes, int most) {
+        if (bytes > most) {
+            throw ChangeRequests.precondition("the difference has " + bytes + " bytes, and a change request at most "
+                    + most + "; change less at once");
         }
     }
 
@@ -250,10 +286,7 @@ final class RequestStore {
      * @param isProposal proposals have a room of their own, so that loops cannot keep people from asking
      */
     void makeRoom(String author, int bytes, boolean isProposal) {
-        if (bytes > BYTES_MAX) {
-            throw ChangeRequests.precondition("the difference has " + bytes + " bytes, and a change request at most "
-                    + BYTES_MAX + "; change less at once");
-        }
+        requireSize(bytes, isProposal ? BYTES_MAX : IN_PARTS_BYTES_MAX);
         List<Stored> all = all();
         if (all.stream()
                         .filter(one ->
@@ -302,7 +335,7 @@ final class RequestStore {
     /** Returns false if somebody else was faster. */
     boolean remove(Stored stored) {
         List<RecordChange> changes = new ArrayList<>(List.of(RecordChange.remove(stored.record())));
-        differences.find(stored.request().id()).map(Table.Row::removal).ifPresent(changes::add);
+        parts(stored.request()).forEach(part -> changes.add(part.removal()));
         temporaryDraft(stored.request()).ifPresent(changes::add);
         return store.change(changes);
     }

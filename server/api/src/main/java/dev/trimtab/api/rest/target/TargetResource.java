@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.node.Configurations;
 import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.contract.Wire;
 import dev.trimtab.contract.targets.ResourceUrlDto;
 import dev.trimtab.contract.targets.TargetDto;
 import dev.trimtab.contract.targets.TargetListDto;
@@ -23,7 +25,11 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The targets: {@code /api/v1/targets}. */
 public record TargetResource(Configurations configurations, ReadService reads) {
@@ -32,23 +38,87 @@ public record TargetResource(Configurations configurations, ReadService reads) {
 
     private static final JsonWriter.Options SETTINGS = new JsonWriter.Options(false, true, Content.CONFIG, 0);
 
-    public TargetListDto list(Call<?> call) {
-        return new TargetListDto(
-                each(
-                        configurations.all(call.query(), call.principal()),
-                        target -> dto(target.view().snapshot())),
-                nullIfEmpty(each(configurations.loading(call.principal()), TargetId::value)));
+    private static final int LIMIT_MAX = 1000;
+    private static final List<String> SYNC =
+            List.of("none", "in-sync", "drifted", "pending", "refused", "unreachable", "not-verified");
+
+    public JsonNode list(Call<?> call) {
+        Query query = call.query();
+        long limit = query.number("limit", 1, LIMIT_MAX, Integer.MAX_VALUE);
+        String cursor = query.text("cursor", "");
+        boolean details = query.truth("details", false);
+        Predicate<TargetId> isNamed = named(call);
+        Predicate<TargetId> isWanted = isNamed.and(inSync(call));
+        List<VisibleTarget> all = configurations.all(query, call.principal()).stream()
+                .filter(one -> isWanted.test(id(one)))
+                .toList();
+        List<VisibleTarget> rest = all.stream()
+                .filter(one -> id(one).value().compareTo(cursor) > 0)
+                .toList();
+        List<VisibleTarget> page = rest.stream().limit(limit).toList();
+        List<String> loading = configurations.loading(call.principal()).stream()
+                .filter(isNamed)
+                .map(TargetId::value)
+                .toList();
+        var list = new TargetListDto(
+                List.of(),
+                nullIfEmpty(loading),
+                limit > LIMIT_MAX ? null : all.size(),
+                page.size() < rest.size() ? id(page.getLast()).value() : null);
+        return list.toJson()
+                .set(
+                        "targets",
+                        Wire.write(each(
+                                page,
+                                one -> details
+                                        ? detailed(call, one)
+                                        : dto(one.view().snapshot()).toJson())));
+    }
+
+    private static TargetId id(VisibleTarget target) {
+        return target.view().snapshot().target();
+    }
+
+    private Predicate<TargetId> named(Call<?> call) {
+        String search = call.query().text("search", "").toLowerCase(Locale.ROOT);
+        Set<TargetId> selected = call.query()
+                .selector()
+                .map(selector -> Set.copyOf(reads.select(call.principal(), selector)))
+                .orElse(null);
+        return target -> target.value().contains(search) && (selected == null || selected.contains(target));
+    }
+
+    private Predicate<TargetId> inSync(Call<?> call) {
+        String text = call.query().text("sync");
+        if (text == null) {
+            return _ -> true;
+        }
+        List<String> wanted = List.of(text.split(",", -1));
+        if (!SYNC.containsAll(wanted)) {
+            throw Json.malformed("query parameter 'sync' is '" + text + "'; known are " + SYNC);
+        }
+        return target -> reads.observed(call.principal(), TargetOperations.path(target))
+                .filter(state -> wanted.contains(Json.read(state.getBytes(StandardCharsets.UTF_8))
+                        .path("sync")
+                        .asText()))
+                .isPresent();
     }
 
     /** One target, with its settings and its state where the caller may see them. These are data of the model {@code system}. */
     public JsonNode get(Call<?> call) {
         TargetId target = call.target();
-        VisibleTarget seen =
-                configurations.find(call.query(), call.principal(), target).orElseThrow(() -> Targets.notFound(target));
+        return detailed(
+                call,
+                configurations
+                        .find(call.query(), call.principal(), target)
+                        .orElseThrow(() -> Targets.notFound(target)));
+    }
+
+    private ObjectNode detailed(Call<?> call, VisibleTarget seen) {
         ObjectNode body = dto(seen.view().snapshot())
                 .withReported(seen.view().reported().orElse(null))
                 .toJson();
-        Path entry = TargetOperations.path(target);
+        Path entry = TargetOperations.path(id(seen));
         configurations
                 .find(call.query(), call.principal(), TargetId.SYSTEM)
                 .ifPresent(system -> addSettings(system, entry, body));

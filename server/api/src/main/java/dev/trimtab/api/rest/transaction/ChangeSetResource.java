@@ -66,16 +66,16 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
     /** Adds operations, in the form of a transaction's. */
     public ChangeSetDto add(Call<?> call) {
         Context ctx = call.ctx();
-        var request = TransactionRequest.of(ctx.bodyAsBytes(), Media.ofBody(ctx).strict(), changes::checkCount);
+        var request = TransactionRequest.of(ctx.bodyAsBytes(), Media.ofBody(ctx).strict(), changes::checkCount, null);
         if (!request.expected().isEmpty() || !request.comment().isEmpty()) {
             throw Json.malformed("a change set takes 'operations' only; the comment is for the commit");
         }
+
         if (!request.mistakes().isEmpty()) {
             throw TransactionWrites.refusal(request, TransactionWrites.MALFORMED, List.of());
         }
         try {
-            var operations = List.copyOf(request.operations().values());
-            return whole(call, sets.add(call.principal(), call.param("id"), operations));
+            return whole(call, sets.add(call.principal(), call.param("id"), request.all()));
         } catch (MistakesException e) {
             if (e.failure() instanceof Failure.Denied(String reason)) {
                 RequestAudit.note(ctx, reason);

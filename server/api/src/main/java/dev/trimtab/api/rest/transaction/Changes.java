@@ -20,6 +20,7 @@ import dev.trimtab.contract.common.ApiPendingCommitDto;
 import dev.trimtab.contract.common.ApiPreviewDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -29,6 +30,8 @@ import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.transaction.Expansion;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -53,19 +56,23 @@ import org.jspecify.annotations.Nullable;
 public final class Changes {
     private static final Set<String> UNANSWERED = Set.of("pending", "unreachable");
 
+    private static final int UNGROUPED_MAX = 10;
+
     private final TransactionService transactions;
+    private final ReadService reads;
     private final ChangeRequests requests;
     private final BackendService backends;
     private final TransactionJson json;
     private final RestSettings settings;
 
     public Changes(
-            TransactionService transactions,
+            Kernel kernel,
             ChangeRequests requests,
             BackendService backends,
             TransactionJson json,
             RestSettings settings) {
-        this.transactions = transactions;
+        this.transactions = kernel.transactions();
+        this.reads = kernel.reads();
         this.requests = requests;
         this.backends = backends;
         this.json = json;
@@ -152,6 +159,10 @@ public final class Changes {
         transactions.checkCount(operations);
     }
 
+    Expansion expansion(Principal principal) {
+        return new Expansion(reads, transactions, principal);
+    }
+
     /** Refuses operations that are wrong by themselves; commits nothing. */
     void examine(Request request) {
         transactions.examine(request.command());
@@ -192,7 +203,7 @@ public final class Changes {
     }
 
     /** Sets the location of a new transaction, and returns the status for it. */
-    private static int locate(Context ctx, CommitResult result) {
+    static int locate(Context ctx, CommitResult result) {
         if (result.index() == 0) {
             return 200;
         }
@@ -230,6 +241,7 @@ public final class Changes {
                                 one.target().value(), one.path().toString(), one.value()))));
         return options.dryRun()
                 ? body.withPreviews(previews(principal, result.targets(), result.isUndo()))
+                        .withGroups(withEdits && targets.size() > UNGROUPED_MAX ? EditGroups.of(targets) : null)
                         .withObjections(TransactionJson.objections(result.objections()))
                         .withTransfers(TransactionJson.transfers(result.notices()))
                 : body.withPendingCommit(pendingCommit(principal, result, options.confirmation()));
@@ -268,7 +280,8 @@ public final class Changes {
     }
 
     /** The destructive effects of a valid change set; null for none. */
-    @Nullable List<ApiEffectDto> effects(Principal principal, Preview preview) {
+    @Nullable
+    List<ApiEffectDto> effects(Principal principal, Preview preview) {
         return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 
@@ -286,9 +299,10 @@ public final class Changes {
     private List<ApiTargetChangeDto> targets(
             CommitResult result, boolean withEdits, Optional<List<TargetResult>> results) {
         List<ApiTargetChangeDto> targets = new ArrayList<>();
+        Optional<Map<TargetId, TargetResult>> byTarget = results.map(TransactionJson::byTarget);
         new TreeMap<>(result.targets()).forEach((target, change) -> {
             ApiTargetChangeDto one = json.committed(target, change, withEdits);
-            targets.add(results.map(all -> json.withStatus(one, result.index(), target, change.revision(), all))
+            targets.add(byTarget.map(all -> json.withStatus(one, result.index(), target, change.revision(), all))
                     .orElse(one));
         });
         return targets;

@@ -32,8 +32,10 @@ import dev.trimtab.southbound.Backends;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts transactions, and what became of them, to the records of the API. */
@@ -47,9 +49,10 @@ public record TransactionJson(Backends backends, PastService past) {
                 .findFirst()
                 .orElse(null);
         List<TransactionTargetDto> targets = new ArrayList<>();
+        Map<TargetId, TargetResult> results = byTarget(entry.results());
         one.targets().forEach((target, change) -> {
-            ApiTargetChangeDto part = withStatus(
-                    committed(target, change, withEdits), one.index(), target, change.revision(), entry.results());
+            ApiTargetChangeDto part =
+                    withStatus(committed(target, change, withEdits), one.index(), target, change.revision(), results);
             targets.add(new TransactionTargetDto(
                     part.target(),
                     change.model().name(),
@@ -75,11 +78,18 @@ public record TransactionJson(Backends backends, PastService past) {
                 .withPreviousRevision(previous < revision - 1 ? previous : null);
     }
 
+    static Map<TargetId, TargetResult> byTarget(List<TargetResult> results) {
+        return results.stream().collect(Collectors.toMap(TargetResult::target, result -> result, (first, _) -> first));
+    }
+
     /** Adds what the target's backends answered; nothing for a target that has none. */
     ApiTargetChangeDto withStatus(
-            ApiTargetChangeDto change, long index, TargetId target, Revision revision, List<TargetResult> results) {
-        Optional<TargetResult> result =
-                results.stream().filter(one -> one.target().equals(target)).findFirst();
+            ApiTargetChangeDto change,
+            long index,
+            TargetId target,
+            Revision revision,
+            Map<TargetId, TargetResult> results) {
+        Optional<TargetResult> result = Optional.ofNullable(results.get(target));
         ApiTargetChangeDto answered = change;
         if (result.isPresent()) {
             answered = change.withStatus(result.get().status().word())

@@ -5,6 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.OperationsDigest;
+import dev.trimtab.core.target.Selector;
+import dev.trimtab.core.transaction.Expansion;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -25,26 +29,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * The body of a POST of {@code /api/v1/transactions}.
  *
- * @param operations by number, from 1; without those that could not be read
+ * @param operations what each one stands for, by its number from 1; without those that could not be read
  * @param mistakes what is wrong with the others, by their numbers
  * @param expected revisions that targets must be at
+ * @param isExpanded whether an operation has a selector, or a wildcard that was resolved
+ * @param warnings of targets in which a wildcard matches nothing
  */
 public record TransactionRequest(
-        NavigableMap<Integer, Operation> operations,
+        NavigableMap<Integer, List<Operation>> operations,
         NavigableMap<Integer, List<String>> mistakes,
         Map<TargetId, Revision> expected,
-        String comment) {
-    private static final Set<String> MEMBERS = Set.of("operations", "revisions", "comment");
-    private static final Set<String> OPERATION_MEMBERS = Set.of("operation", "target", "path", "value");
+        String comment,
+        boolean isExpanded,
+        List<String> warnings) {
+    private static final Set<String> MEMBERS = Set.of("operations", "revisions", "matched", "comment");
+    private static final Set<String> OPERATION_MEMBERS = Set.of("operation", "target", "selector", "path", "value");
 
     /**
      * Reads a body.
      *
      * @param strict whether values are RFC 7951 to the letter
      * @param checkCount refuses too many operations before one of them is looked at
+     * @param expansion null where selectors are refused and wildcards are left as they are
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} for what is wrong with anything but the operations
      */
-    static TransactionRequest of(byte[] text, boolean strict, IntConsumer checkCount) {
+    static TransactionRequest of(byte[] text, boolean strict, IntConsumer checkCount, @Nullable Expansion expansion) {
         JsonNode body = Json.read(text);
         List<String> unknown = unknown(body, MEMBERS);
         if (!unknown.isEmpty()) {
@@ -55,20 +64,69 @@ public record TransactionRequest(
             throw Json.malformed("'operations' is no list of one operation at least");
         }
         checkCount.accept(list.size());
-        NavigableMap<Integer, Operation> operations = new TreeMap<>();
+        NavigableMap<Integer, List<Operation>> operations = new TreeMap<>();
+        List<String> warnings = new ArrayList<>();
+        boolean isExpanded = false;
         NavigableMap<Integer, List<String>> mistakes = new TreeMap<>();
         int number = 0;
         for (JsonNode json : list) {
             number++;
             List<String> wrong = unknown(json, OPERATION_MEMBERS);
             Operation operation = operation(json, strict, wrong);
-            if (operation != null && wrong.isEmpty()) {
-                operations.put(number, operation);
-            } else {
+            if (operation == null || !wrong.isEmpty()) {
                 mistakes.put(number, wrong);
+            } else if (!json.has("selector") && (expansion == null || !Expansion.hasWildcard(operation))) {
+                operations.put(number, List.of(operation));
+            } else if (expansion == null) {
+                throw Json.malformed("only a transaction takes a 'selector'; here an operation needs a 'target'");
+            } else {
+                List<TargetId> targets = json.has("selector")
+                        ? expansion.select(Selector.parse(json.path("selector").asText()))
+                        : List.of(operation.target());
+                operations.put(number, expand(operation, targets, expansion, warnings));
+                isExpanded = true;
             }
         }
-        return new TransactionRequest(operations, mistakes, revisions(body.path("revisions")), comment(body));
+        var request = new TransactionRequest(
+                operations, mistakes, revisions(body.path("revisions")), comment(body), isExpanded, warnings);
+        if (body.has("matched")
+                && mistakes.isEmpty()
+                && !body.path("matched").asText().equals(request.matched())) {
+            throw new Failure.FailedPrecondition(
+                            "the selectors or wildcards match other targets or entries than in the dry run; look at the change again")
+                    .asException();
+        }
+        return request;
+    }
+
+    private static List<Operation> expand(
+            Operation operation, List<TargetId> targets, Expansion expansion, List<String> warnings) {
+        List<Operation> all = new ArrayList<>();
+        List<TargetId> unmatched = new ArrayList<>();
+        for (TargetId target : targets) {
+            if (!all.addAll(expansion.of(operation.at(target, operation.path())))) {
+                unmatched.add(target);
+            }
+        }
+        if (!unmatched.isEmpty()) {
+            String sentence = operation.path() + " matches no entry in target " + unmatched.getFirst()
+                    + (unmatched.size() > 1 ? " and " + (unmatched.size() - 1) + " more" : "");
+            if (all.isEmpty()) {
+                throw new Failure.NotFound(sentence).asException();
+            }
+            warnings.add(sentence);
+        }
+        return all;
+    }
+
+    /** The plain operations, in their order. */
+    List<Operation> all() {
+        return operations.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Stands for the targets and entries that it has matched. */
+    String matched() {
+        return OperationsDigest.of(all());
     }
 
     /** The operations of a body that is only tried out; there may be none. One that cannot be read is refused. */
@@ -76,11 +134,11 @@ public record TransactionRequest(
         if (Json.read(text).get("operations") instanceof ArrayNode none && none.isEmpty()) {
             return List.of();
         }
-        TransactionRequest request = of(text, false, checkCount);
+        TransactionRequest request = of(text, false, checkCount, null);
         if (!request.mistakes().isEmpty()) {
             throw Json.malformed("an operation cannot be read; a dry run says what is wrong with it");
         }
-        return List.copyOf(request.operations().values());
+        return request.all();
     }
 
     private static List<String> unknown(JsonNode object, Collection<String> known) {
@@ -94,10 +152,15 @@ public record TransactionRequest(
         return unknown;
     }
 
-    /** Null, with a reason in {@code wrong}, for what is no operation. */
+    /** Null, with a reason in {@code wrong}, for what is no operation. One with a selector has a stand-in as its target. */
     private static @Nullable Operation operation(JsonNode json, boolean strict, List<String> wrong) {
         String kind = read(json, "operation", Function.identity(), wrong);
-        TargetId target = read(json, "target", TargetId::new, wrong);
+        if (json.has("selector") && json.has("target")) {
+            wrong.add("'target' and 'selector' exclude each other");
+        }
+        TargetId target = json.has("selector")
+                ? read(json, "selector", _ -> TargetId.SYSTEM, wrong)
+                : read(json, "target", TargetId::new, wrong);
         Path path = read(json, "path", Path::parse, wrong);
         if (kind == null || target == null || path == null) {
             return null;

@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest.transaction;
 
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Media;
@@ -8,6 +10,7 @@ import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.WriteOptions;
+import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiViolationDto;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
@@ -19,8 +22,11 @@ import dev.trimtab.model.Path;
 import dev.trimtab.reviews.changeset.ChangeSets;
 import io.javalin.http.Context;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Any number of changes as one transaction: POST of {@code /api/v1/transactions}. */
 public record TransactionWrites(Changes changes, ChangeSets sets) {
@@ -36,11 +42,23 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         }
         WriteOptions options = changes.options(call);
         List<Operation> drafts = drafts(call.query(), call.principal(), options);
-        var request = TransactionRequest.of(ctx.bodyAsBytes(), Media.ofBody(ctx).strict(), changes::checkCount);
+        var request = TransactionRequest.of(
+                ctx.bodyAsBytes(),
+                Media.ofBody(ctx).strict(),
+                changes::checkCount,
+                changes.expansion(call.principal()));
         if (options.comment().isEmpty()) {
             options = options.commented(request.comment());
         }
-        changes.answerWithTransaction(call, commit(call.principal(), drafts, request, options), options);
+        CommitResult result = commit(call.principal(), drafts, request, options);
+        ApiChangeDto answer = changes.outcome(
+                call.ctx(), call.principal(), result, options, Changes.locate(call.ctx(), result), options.dryRun());
+        if (request.isExpanded() && options.dryRun()) {
+            answer = answer.withGroups(EditGroups.of(answer.targets())).withMatched(request.matched());
+        }
+        List<String> warnings = Stream.concat(request.warnings().stream(), answer.warningsOrEmpty().stream())
+                .toList();
+        Changes.send(call.ctx(), answer.withWarnings(nullIfEmpty(warnings)));
     }
 
     /** The operations of the change set that the request is tried on; none for a request about the present configuration. */
@@ -59,7 +77,7 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
     private CommitResult commit(
             Principal principal, List<Operation> drafts, TransactionRequest request, WriteOptions options) {
         List<Operation> operations = new ArrayList<>(drafts);
-        operations.addAll(request.operations().values());
+        operations.addAll(request.all());
         var change = new Changes.Request(principal, operations, request.expected(), options);
         try {
             if (request.mistakes().isEmpty()) {
@@ -85,11 +103,18 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         request.mistakes()
                 .forEach((number, reasons) -> reasons.forEach(
                         reason -> all.add(new ApiViolationDto("malformed", reason).withOperation(number))));
-        List<Integer> numbers = List.copyOf(request.operations().keySet());
-        List<Mistake> numbered = mistakes.stream()
-                .map(mistake -> mistake.numbered(operation -> numbers.get(operation - 1)))
-                .toList();
-        all.addAll(MistakeJson.violations(numbered, request.operations()::get));
+        List<Integer> numbers = new ArrayList<>();
+        request.operations().forEach((number, plain) -> numbers.addAll(Collections.nCopies(plain.size(), number)));
+        List<Operation> operations = request.all();
+        // The condition before an expanded operation is refused with it, which says nothing new.
+        Predicate<Mistake> isOfCondition = mistake -> mistake.operation() > 0
+                && mistake.failure() instanceof Failure.Denied
+                && operations.get(mistake.operation() - 1) instanceof Operation.Require;
+        for (ApiViolationDto one : MistakeJson.violations(
+                mistakes.stream().filter(isOfCondition.negate()).toList(), index -> operations.get(index - 1))) {
+            Integer index = one.operation();
+            all.add(index == null ? one : one.withOperation(numbers.get(index - 1)));
+        }
         all.sort(Comparator.comparingInt(one -> one.operationOr(Integer.MAX_VALUE)));
         Problem problem = Problems.of(request.mistakes().isEmpty() ? failure : MALFORMED);
         return new ProblemException(problem.with("violations", all));

@@ -2,6 +2,7 @@ package dev.trimtab.core.log.history;
 
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.engine.tree.Edit;
@@ -12,7 +13,7 @@ import java.util.Set;
 public final class RecoveredEvent {
     private RecoveredEvent() {}
 
-    public static AuditEvent of(CommittedTransaction committed) {
+    public static List<AuditEvent> of(CommittedTransaction committed) {
         Transaction transaction = TransactionCodec.decode(committed);
         List<String> what = transaction.targets().entrySet().stream()
                 .flatMap(target -> target.getValue().edits().stream()
@@ -22,13 +23,14 @@ public final class RecoveredEvent {
                 .limit(AuditEvent.WHAT_MAX)
                 .toList();
         return new AuditEvent(
-                new Principal(transaction.principal(), Set.of(), "", new Origin("", "")),
-                AuditEvent.Action.CHANGE,
-                what,
-                transaction.targets().values().stream()
-                        .mapToInt(change -> change.edits().size())
-                        .sum(),
-                AuditEvent.Outcome.DONE,
-                transaction.index());
+                        new Principal(transaction.principal(), Set.of(), "", new Origin("", "")),
+                        AuditEvent.Action.CHANGE,
+                        what,
+                        transaction.targets().values().stream()
+                                .mapToInt(change -> change.edits().size())
+                                .sum(),
+                        AuditEvent.Outcome.DONE,
+                        transaction.index())
+                .naming(TargetChange.places(transaction.targets()));
     }
 }

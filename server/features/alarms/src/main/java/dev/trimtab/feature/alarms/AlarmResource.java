@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +41,9 @@ record AlarmResource(Kernel kernel, AlarmList list, Sources sources, Function<St
         if (target != null && !target.isEmpty() && !target.equals(TargetId.SYSTEM.value())) {
             kernel.reads().read(call.principal(), Action.READ, ModelRequest.target(target));
         }
+        Set<TargetId> selected = query.selector()
+                .map(selector -> Set.copyOf(kernel.reads().select(call.principal(), selector)))
+                .orElse(null);
         var rights = new AlarmRights(kernel.authorizer(), call.principal());
         List<String> unchecked = sources.unchecked();
         List<AlarmGroup> groups = AlarmGroup.of(list.all().stream()
@@ -47,6 +51,8 @@ record AlarmResource(Kernel kernel, AlarmList list, Sources sources, Function<St
                         && (target == null
                                 || target.isEmpty()
                                 || alarm.id().target().value().equals(target)))
+                .filter(alarm ->
+                        selected == null || selected.contains(alarm.id().target()))
                 .filter(alarm -> rights.mayRead(alarm.id().resource()))
                 .toList());
         boolean shelved = query.truth("shelved", false);
@@ -55,6 +61,7 @@ record AlarmResource(Kernel kernel, AlarmList list, Sources sources, Function<St
                 .sorted(Comparator.comparing(group -> group.top().isClosed()))
                 .toList();
         List<AlarmDto> listed = wanted.stream()
+                .skip(query.number("offset", 0, Integer.MAX_VALUE, 0))
                 .limit(query.number("limit", 0, LISTED_MAX, 200))
                 .map(group -> dto(group, rights))
                 .toList();

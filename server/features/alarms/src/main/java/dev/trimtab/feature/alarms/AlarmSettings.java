@@ -1,16 +1,23 @@
 package dev.trimtab.feature.alarms;
 
+import static dev.trimtab.api.rest.http.Dtos.each;
+
 import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.target.TargetLabels;
+import dev.trimtab.feature.alarms.list.Selection;
 import dev.trimtab.feature.alarms.list.Shelf;
 import dev.trimtab.feature.alarms.route.Route;
 import dev.trimtab.feature.alarms.route.Routes;
 import dev.trimtab.feature.alarms.site.NetworkSettings;
 import dev.trimtab.feature.alarms.source.AlarmRule;
+import dev.trimtab.model.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +41,25 @@ record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings
                 sorted(rules, AlarmRule::name),
                 network,
                 new Routes.Settings(sorted(routes, Route::name), hosts, portal));
+    }
+
+    /** The same with what its selectors match. */
+    AlarmSettings in(TargetLabels labels) {
+        return new AlarmSettings(
+                each(shelves, one -> one.in(labels)),
+                each(rules, one -> one.in(labels)),
+                network,
+                new Routes.Settings(each(routes.routes(), one -> one.in(labels)), routes.hosts(), routes.portal()));
+    }
+
+    /** Those of the entries that have a selector, by the paths of the entries. */
+    Map<Path, Selection> selections() {
+        Map<Path, Selection> all = new HashMap<>();
+        shelves.forEach(one -> all.put(SettingsCheck.entry("shelf", one.name()), one.selection()));
+        rules.forEach(one -> all.put(SettingsCheck.entry("rule", one.name()), one.selection()));
+        routes.routes().forEach(one -> all.put(one.path(), one.selection()));
+        all.values().removeIf(Selection.NONE::equals);
+        return all;
     }
 
     private static <T> List<T> sorted(List<T> entries, Function<T, String> name) {

@@ -16,6 +16,8 @@ import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervisor;
+import dev.trimtab.core.target.TargetLabels;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
 import dev.trimtab.feature.alarms.list.AlarmList;
@@ -33,6 +35,7 @@ import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.RuleAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.instruments.metrics.Samples;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.southbound.Backends;
@@ -44,6 +47,7 @@ import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One list of all that needs somebody, and the routes that tell people. See ADR 103. */
 public final class AlarmsFeature implements Feature {
@@ -55,6 +59,10 @@ public final class AlarmsFeature implements Feature {
     private final List<AlarmSource> own;
     /** Made when all features have named their sources. */
     private final Supplier<Running> running = Suppliers.memoize(this::begin);
+
+    private volatile @Nullable Configured configured;
+
+    private record Configured(Revision revision, AlarmSettings settings) {}
 
     private record Running(SortedMap<String, AlarmType> types, AlarmList list, Sources sources) {
         String advice(String type) {
@@ -100,7 +108,13 @@ public final class AlarmsFeature implements Feature {
     }
 
     private AlarmSettings configured() {
-        return section.in(kernel.targets());
+        TargetSnapshot system = kernel.targets().require(TargetId.SYSTEM).snapshot();
+        Configured known = configured;
+        if (known == null || !known.revision().equals(system.revision())) {
+            known = new Configured(system.revision(), section.in(system.root()).in(new TargetLabels(system)));
+            configured = known;
+        }
+        return known.settings();
     }
 
     private Running begin() {
@@ -129,7 +143,10 @@ public final class AlarmsFeature implements Feature {
     @Override
     public List<AdmissionCheck> checks() {
         return List.of(new SettingsCheck(
-                section, kernel.models(), () -> Sources.types(sources.get()).keySet()));
+                section,
+                kernel.models(),
+                kernel.authorizer(),
+                () -> Sources.types(sources.get()).keySet()));
     }
 
     @Override

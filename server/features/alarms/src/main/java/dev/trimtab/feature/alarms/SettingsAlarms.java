@@ -10,8 +10,12 @@ import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.feature.alarms.source.AlarmRule;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,18 +42,24 @@ record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> se
             return;
         }
         AlarmSettings now = settings.get();
+        Map<Path, String> problems = new HashMap<>();
+        now.selections().forEach((entry, selection) -> {
+            if (selection.targets().isEmpty()) {
+                problems.put(entry, "the selector '" + selection.selector() + "', which matches no target");
+            }
+        });
         now.routes()
                 .routes()
-                .forEach(route -> raise("route", route.name(), missing(route.targets().stream()), findings));
+                .forEach(
+                        route -> missing(route.targets().stream()).ifPresent(what -> problems.put(route.path(), what)));
         now.shelves()
-                .forEach(shelf -> raise(
-                        "shelf",
-                        shelf.name(),
-                        missing(shelf.resources().stream().map(resource -> resource.split(":", 2)[0])),
-                        findings));
+                .forEach(shelf -> missing(shelf.resources().stream().map(resource -> resource.split(":", 2)[0]))
+                        .ifPresent(what -> problems.put(SettingsCheck.entry("shelf", shelf.name()), what)));
         now.rules()
-                .forEach(rule -> raise(
-                        "rule", rule.name(), missing(rule.targets().stream()).or(() -> unfit(rule)), findings));
+                .forEach(rule -> missing(rule.targets().stream())
+                        .or(() -> unfit(rule))
+                        .ifPresent(what -> problems.put(SettingsCheck.entry("rule", rule.name()), what)));
+        problems.forEach((entry, what) -> raise(entry, what, findings));
     }
 
     private Optional<String> missing(Stream<String> names) {
@@ -65,21 +75,31 @@ record SettingsAlarms(Targets targets, Models models, Supplier<AlarmSettings> se
                         .noneMatch(served -> served.model().id().name().equals(rule.model()))) {
             return Optional.of("the model " + rule.model() + ", which does not exist");
         }
+        if (!rule.selection().targets().isEmpty()
+                && rule.selection().targets().stream().noneMatch(name -> fits(rule, name))) {
+            return Optional.of(
+                    "the selector '" + rule.selection().selector() + "', which matches no target that has its leaf");
+        }
         return rule.targets().stream()
                 .sorted()
-                .filter(name -> targets.findLoaded(new TargetId(name))
-                        .filter(view -> rule.isFor(
-                                        view.snapshot().target(), view.model().id())
-                                && rule.leaf(view.model()).isPresent())
-                        .isEmpty())
+                .filter(name -> !fits(rule, name))
                 .findFirst()
                 .map(name -> "the target " + name + ", whose model lacks its leaf");
     }
 
-    private static void raise(String list, String name, Optional<String> problem, Findings findings) {
-        problem.ifPresent(what -> findings.raise(new Finding(
-                WITHOUT_EFFECT.at(Resource.of(TargetId.SYSTEM, SettingsCheck.entry(list, name))),
+    private static void raise(Path entry, String what, Findings findings) {
+        PathElement last = entry.elements().getLast();
+        findings.raise(new Finding(
+                WITHOUT_EFFECT.at(Resource.of(TargetId.SYSTEM, entry)),
                 Severity.WARNING,
-                "The " + list + " " + name + " names " + what)));
+                "The " + last.name() + " " + last.keys().get("name") + " names " + what));
+    }
+
+    private boolean fits(AlarmRule rule, String target) {
+        return targets.findLoaded(new TargetId(target))
+                .filter(view ->
+                        rule.isFor(view.snapshot().target(), view.model().id())
+                                && rule.leaf(view.model()).isPresent())
+                .isPresent();
     }
 }

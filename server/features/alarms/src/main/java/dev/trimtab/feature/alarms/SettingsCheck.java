@@ -6,14 +6,22 @@ import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.target.Models;
+import dev.trimtab.core.target.Selector;
+import dev.trimtab.core.target.TargetLabels;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.feature.alarms.list.Selection;
 import dev.trimtab.feature.alarms.list.Shelf;
 import dev.trimtab.feature.alarms.route.DeliveryException;
 import dev.trimtab.feature.alarms.route.Route;
@@ -36,7 +44,8 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * Refuses a new or changed rule, shelf or route that could never work. A target or model that is not there is no reason: it may have been
  * removed since, and an undo or a recovery must still bring the entry back. {@link SettingsAlarms} tells of those.
  */
-record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Supplier<Set<String>> types)
+record SettingsCheck(
+        SystemSection<AlarmSettings> section, Models models, Authorizer authorizer, Supplier<Set<String>> types)
         implements AdmissionCheck {
     @Override
     public Check place() {
@@ -45,7 +54,7 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
 
     @Override
     public List<RulePaths> rules(@Nullable NormalizedNode system) {
-        return section.in(system).rules().stream()
+        return section.in(system).in(labels(system)).rules().stream()
                 .map(rule -> new RulePaths(
                         "alarm rule " + rule.name(),
                         entry("rule", rule.name()),
@@ -80,7 +89,39 @@ record SettingsCheck(SystemSection<AlarmSettings> section, Models models, Suppli
                 refuse.accept(route.path(), String.valueOf(e.getMessage()));
             }
         }
+        Map<Path, Selection> known = before.selections();
+        after.selections().forEach((entry, selection) -> {
+            if (!selection.equals(known.get(entry))) {
+                selectorProblem(selection.selector(), write)
+                        .ifPresent(problem -> refuse.accept(entry.child("selector"), problem));
+            }
+        });
         return Verdict.ofSettings(violations);
+    }
+
+    private TargetLabels labels(@Nullable NormalizedNode system) {
+        return new TargetLabels(models.system().model(), system);
+    }
+
+    /** Only a client's own write has to match something, so that an undo or a repository can bring the entry back. */
+    private Optional<String> selectorProblem(String text, Write write) {
+        try {
+            boolean matches = labels(write.systemAfter())
+                    .matching(Selector.parse(text))
+                    .anyMatch(target -> authorizer
+                            .decide(write.command().principal(), Action.READ, target)
+                            .allowsAnything());
+            return matches
+                            || !write.source().is(Trait.INTERACTIVE)
+                            || write.source().is(Trait.UNDO)
+                    ? Optional.empty()
+                    : Optional.of("selector '" + text + "' matches no target that you may read");
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Malformed malformed) {
+                return Optional.of(malformed.message());
+            }
+            throw e;
+        }
     }
 
     private static <T> List<T> added(List<T> before, List<T> after) {

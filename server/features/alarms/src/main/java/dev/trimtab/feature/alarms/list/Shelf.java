@@ -5,6 +5,7 @@ import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.model.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -17,13 +18,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry of {@code /system/alarms/shelf}.
  *
- * @param resources as they are written; empty for all
+ * @param resources as they are written; all if it has none, and no selector
  * @param types empty for all
  * @param until null for no end
  */
 public record Shelf(
         String name,
         List<String> resources,
+        Selection selection,
         Set<String> types,
         @Nullable Instant until) {
     /** Stands for an {@code until} that is no time. Such a shelf matches nothing. */
@@ -32,8 +34,14 @@ public record Shelf(
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
     @Binds
-    static Shelf of(String name, List<String> resources, Set<String> alarmTypes, @Nullable String until) {
-        return new Shelf(name, resources, alarmTypes, until == null ? null : time(until));
+    static Shelf of(
+            String name, List<String> resources, String selector, Set<String> alarmTypes, @Nullable String until) {
+        return new Shelf(
+                name, resources, new Selection(selector, Set.of()), alarmTypes, until == null ? null : time(until));
+    }
+
+    public Shelf in(TargetLabels labels) {
+        return new Shelf(name, resources, selection.in(labels), types, until);
     }
 
     /** The model's pattern also takes the 30th of February. */
@@ -50,7 +58,9 @@ public record Shelf(
         List<Predicate<Resource>> places =
                 resources.stream().map(Shelf::matcher).toList();
         return id -> (types.isEmpty() || types.contains(id.type()))
-                && (places.isEmpty() || places.stream().anyMatch(place -> place.test(id.resource())));
+                && ((places.isEmpty() && selection.selector().isEmpty())
+                        || selection.targets().contains(id.target().value())
+                        || places.stream().anyMatch(place -> place.test(id.resource())));
     }
 
     private static Predicate<Resource> matcher(String text) {

@@ -7,7 +7,9 @@ import dev.trimtab.core.feed.Binds;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.target.AdapterAccess;
+import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.feature.alarms.list.Selection;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -25,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry of {@code /system/alarms/route}.
  *
- * @param targets empty for all
- *
+ * @param targets beside those of its selector
  */
 public record Route(
         String name,
         Set<String> targets,
+        Selection selection,
         Severity minSeverity,
         boolean approvals,
         Duration collectFor,
@@ -51,6 +53,7 @@ public record Route(
     static Route of(
             String name,
             Set<String> targets,
+            String selector,
             Severity minSeverity,
             boolean approvals,
             Duration wait,
@@ -59,7 +62,11 @@ public record Route(
             @Nullable Mail mail) {
         Destination destination =
                 alertmanager != null ? alertmanager : webhook != null ? webhook : Objects.requireNonNull(mail);
-        return new Route(name, targets, minSeverity, approvals, wait, destination);
+        return new Route(name, targets, new Selection(selector, Set.of()), minSeverity, approvals, wait, destination);
+    }
+
+    public Route in(TargetLabels labels) {
+        return new Route(name, targets, selection.in(labels), minSeverity, approvals, collectFor, destination);
     }
 
     public Path path() {
@@ -71,7 +78,7 @@ public record Route(
     }
 
     boolean isAbout(String target) {
-        return targets.isEmpty() || targets.contains(target);
+        return selection.includes(target, targets);
     }
 
     /**

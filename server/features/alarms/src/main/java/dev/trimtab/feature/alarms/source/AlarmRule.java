@@ -6,9 +6,11 @@ import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.Comparison;
 import dev.trimtab.core.target.SystemModel;
+import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.feature.alarms.list.Selection;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry of {@code /system/alarms/rule}.
  *
- * @param targets empty for all of the model
+ * @param targets beside those of its selector
  * @param lasts the condition under which a raised alarm stays
  */
 public record AlarmRule(
@@ -29,6 +31,7 @@ public record AlarmRule(
         String text,
         String model,
         Set<String> targets,
+        Selection selection,
         RulePattern leaves,
         Comparison raises,
         Comparison lasts,
@@ -41,6 +44,7 @@ public record AlarmRule(
             String text,
             String model,
             Set<String> targets,
+            String selector,
             String path,
             @Setting(Setting.SELF) Comparison raises,
             @Nullable String clearAt,
@@ -49,7 +53,32 @@ public record AlarmRule(
             String ifMissing) {
         var lasts = new Comparison(raises.kind(), Objects.requireNonNullElse(clearAt, raises.operand()));
         return new AlarmRule(
-                name, text, model, targets, leaves(path), raises, lasts, duration, severity, ifMissing.equals("keep"));
+                name,
+                text,
+                model,
+                targets,
+                new Selection(selector, Set.of()),
+                leaves(path),
+                raises,
+                lasts,
+                duration,
+                severity,
+                ifMissing.equals("keep"));
+    }
+
+    public AlarmRule in(TargetLabels labels) {
+        return new AlarmRule(
+                name,
+                text,
+                model,
+                targets,
+                selection.in(labels),
+                leaves,
+                raises,
+                lasts,
+                duration,
+                severity,
+                keepsIfMissing);
     }
 
     /** A text that is no path, such as one with a key twice, names no leaf. */
@@ -62,7 +91,7 @@ public record AlarmRule(
     }
 
     public boolean isFor(TargetId target, ModelId id) {
-        return id.name().equals(model) && (targets.isEmpty() || targets.contains(target.value()));
+        return id.name().equals(model) && selection.includes(target.value(), targets);
     }
 
     /** Its leaf in a model; empty if the model has none that it can watch. A rule about alarms would raise itself without end. */

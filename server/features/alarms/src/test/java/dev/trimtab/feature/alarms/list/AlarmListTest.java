@@ -212,7 +212,7 @@ class AlarmListTest {
         var elsewhere = new Finding(
                 TYPE.at(Resource.parse("acme:/site[site-id=berlin-2]/upf[upf-id=a]")), Severity.MINOR, "other");
         var above = new Finding(TYPE.at(Resource.of(ACME)), Severity.MINOR, "above");
-        shelves.add(new Shelf("works", List.of(BERLIN.toString()), Set.of(), now.plusSeconds(60)));
+        shelves.add(new Shelf("works", List.of(BERLIN.toString()), Selection.NONE, Set.of(), now.plusSeconds(60)));
 
         find(FAULT, elsewhere, above);
         assertThat(list.all())

@@ -7,6 +7,7 @@ import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.feature.alarms.list.Alarm;
+import dev.trimtab.feature.alarms.list.Selection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +19,13 @@ import org.junit.jupiter.api.Test;
 class OutboxTest {
     private static final Instant NOW = Instant.parse("2026-12-27T10:00:00Z");
     private static final Route ROUTE = new Route(
-            "noc", Set.of(), Severity.MINOR, true, Duration.ZERO, new Route.Webhook("https://noc.example.org", ""));
+            "noc",
+            Set.of(),
+            Selection.NONE,
+            Severity.MINOR,
+            true,
+            Duration.ZERO,
+            new Route.Webhook("https://noc.example.org", ""));
     private static final Alarm SITE = alarm("site-lost", null);
     private static final Alarm USER_PLANE = alarm("user-plane-down", null);
 

@@ -4,24 +4,35 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ApprovalOption;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Outline;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.alarms.AlarmDto;
 import dev.trimtab.contract.alarms.AlarmsApi;
+import dev.trimtab.contract.alarms.AlarmsDto;
 import dev.trimtab.contract.targets.TargetsApi;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** {@code status} and {@code alarms}. */
 public final class AlarmCommands implements FeatureCommands {
+
+    private static final int PAGE = 1000;
+    private static final int PROGRESS_EVERY = 100;
 
     @Override
     public List<TopCommand> commands() {
@@ -41,16 +52,19 @@ public final class AlarmCommands implements FeatureCommands {
     }
 
     private static void alarms(Declaration alarms) {
-        alarms.describe("Lists the alarms; acknowledges, closes and shelves one.");
+        alarms.describe("Lists the alarms; acknowledges, closes and shelves them.");
         var target = alarms.optionalTarget("only those of this target");
+        var selector = alarms.options(new SelectorOption());
         var shelved = alarms.flag("--shelved", "the shelved ones");
         var limit = alarms.option("--limit N", "how many at most, up to 1000; 200 without it", 200);
+        var offset = alarms.optionOf("--offset N", "how many to skip; for the next page", Integer.class);
         alarms.prints(
-                _ -> Call.of(AlarmsApi.LIST_ALARMS)
+                _ -> selector.addTo(Call.of(AlarmsApi.LIST_ALARMS))
+                        .query("offset", offset.get().orElse(null))
                         .query("target", target.get())
                         .query("shelved", shelved.get())
                         .query("limit", limit.get()),
-                list -> AlarmText.list(list, shelved.get()));
+                list -> AlarmText.list(list, shelved.get(), offset.get().orElse(0)));
 
         // The list has only the first alarms, and none that is shelved or beneath another.
         Declaration show = alarms.verb("show", "Shows one alarm.");
@@ -71,9 +85,39 @@ public final class AlarmCommands implements FeatureCommands {
     }
 
     private static void setState(Declaration verb, String state, String done) {
-        var action = new Action(verb);
+        var id = verb.optionalArgument("ALARM", "its id, as the list shows it", "");
+        var selector = verb.options(new SelectorOption());
+        var action = new Action(verb, id, verb.options(new ApprovalOption()));
         Supplier<ObjectNode> note = action.note();
-        action.calls("set-operator-state", () -> note.get().put("state", state), done);
+        verb.runs(api -> {
+            if (selector.isGiven() != id.get().isEmpty()) {
+                throw new WrongInputException("give the id of one alarm, or --selector");
+            }
+            ObjectNode input = note.get().put("state", state);
+            if (!selector.isGiven()) {
+                return action.callOne(api, "set-operator-state", input, done);
+            }
+            // An acknowledgement does not take back that somebody has closed an alarm.
+            List<AlarmDto> alarms = selected(api, selector).stream()
+                    .filter(one -> !one.operatorState().equals(state)
+                            && !(state.equals("ack") && one.operatorState().equals("closed")))
+                    .toList();
+            return action.callEach(api, alarms, input, done);
+        });
+    }
+
+    private static Collection<AlarmDto> selected(ApiClient api, SelectorOption selector) {
+        Map<String, AlarmDto> all = new LinkedHashMap<>();
+        for (int offset = 0; ; offset += PAGE) {
+            AlarmsDto page = selector.addTo(Call.of(AlarmsApi.LIST_ALARMS))
+                    .query("limit", PAGE)
+                    .query("offset", offset)
+                    .send(api);
+            page.alarms().forEach(one -> all.put(one.id(), one));
+            if (offset + PAGE >= page.total()) {
+                return all.values();
+            }
+        }
     }
 
     private static void shelve(Action shelve) {
@@ -83,7 +127,7 @@ public final class AlarmCommands implements FeatureCommands {
         shelve.calls("shelve", () -> note.get().put("minutes", Math.ceilDiv(seconds.get(), 60)), "shelved");
     }
 
-    /** A verb that calls a YANG action of one alarm. */
+    /** A verb that calls a YANG action of alarms. */
     private record Action(Declaration verb, Supplier<String> id, ApprovalOption approval) {
         Action(Declaration verb) {
             this(verb, verb.argument("ALARM", "its id, as the list shows it"), verb.options(new ApprovalOption()));
@@ -96,19 +140,55 @@ public final class AlarmCommands implements FeatureCommands {
         }
 
         void calls(String action, Supplier<JsonNode> input, String done) {
-            verb.tells(
-                    api -> {
-                        AlarmDto alarm = Call.of(AlarmsApi.GET_ALARM, id.get()).send(api);
-                        boolean isShelved = alarm.shelf() != null || alarm.shelvedUntil() != null;
-                        if (isShelved != action.equals("unshelve")) {
-                            throw new WrongInputException("the alarm " + id.get()
-                                    + (isShelved ? " is shelved; unshelve it first" : " is not shelved"));
-                        }
-                        var request = new ApiRequest("POST", alarm.url() + "/" + action);
-                        return approval.addTo(new Call<>(TargetsApi.CALL_ACTION, request))
-                                .body(input.get());
-                    },
-                    () -> "the alarm " + id.get() + " is " + done);
+            verb.runs(api -> callOne(api, action, input.get(), done));
+        }
+
+        int callOne(ApiClient api, String action, JsonNode input, String done) {
+            AlarmDto alarm = Call.of(AlarmsApi.GET_ALARM, id.get()).send(api);
+            boolean isShelved = alarm.shelf() != null || alarm.shelvedUntil() != null;
+            if (isShelved != action.equals("unshelve")) {
+                throw new WrongInputException(
+                        "the alarm " + id.get() + (isShelved ? " is shelved; unshelve it first" : " is not shelved"));
+            }
+            call(api, alarm, action, input);
+            verb.terminal().out().println(Plain.line("the alarm {} is {}", id.get(), done));
+            return ExitCode.OK;
+        }
+
+        /** Sets the state of each. A missing right refuses all of them. */
+        int callEach(ApiClient api, List<AlarmDto> alarms, JsonNode input, String done) {
+            List<String> denied = alarms.stream()
+                    .filter(one -> !one.mayCall())
+                    .map(AlarmDto::target)
+                    .distinct()
+                    .toList();
+            if (!denied.isEmpty()) {
+                verb.terminal()
+                        .err()
+                        .println("trimtab: nothing was changed: you may not change the alarms of "
+                                + ChangeText.names(denied));
+                return ExitCode.REFUSED;
+            }
+            int count = 0;
+            try {
+                for (AlarmDto alarm : alarms) {
+                    call(api, alarm, "set-operator-state", input);
+                    if (++count % PROGRESS_EVERY == 0) {
+                        verb.terminal().err().println(count + " of " + alarms.size());
+                        verb.terminal().err().flush();
+                    }
+                }
+            } finally {
+                verb.terminal().out().println(count + " of " + alarms.size() + " alarms are " + done);
+            }
+            return ExitCode.OK;
+        }
+
+        private void call(ApiClient api, AlarmDto alarm, String action, JsonNode input) {
+            var request = new ApiRequest("POST", alarm.url() + "/" + action);
+            approval.addTo(new Call<>(TargetsApi.CALL_ACTION, request))
+                    .body(input)
+                    .json(api);
         }
     }
 }

@@ -22,14 +22,14 @@ final class AlarmText {
     }
 
     /** The lines, or a sentence if there are none. */
-    static List<String> list(AlarmsDto list, boolean shelved) {
-        List<String> lines = lines(list);
+    static List<String> list(AlarmsDto list, boolean shelved, int offset) {
+        List<String> lines = lines(list, offset);
         return lines.isEmpty()
                 ? Lines.of("no {}alarms{}", shelved ? "shelved " : "", Plain.part("; {}", counts(list)))
                 : lines;
     }
 
-    static List<String> lines(AlarmsDto list) {
+    static List<String> lines(AlarmsDto list, int offset) {
         Lines lines = new Lines().addEach("not fresh: {}", list.unchecked());
         for (AlarmDto alarm : list.alarms()) {
             lines.add("%-9s %s".formatted(alarm.severity(), alarm.text()));
@@ -47,8 +47,9 @@ final class AlarmText {
             lines.addIf(
                     alarm.beneathTotal() > BENEATH_MAX, INDENT + "- and {} more", alarm.beneathTotal() - BENEATH_MAX);
         }
-        int more = list.total() - list.alarms().size();
-        return lines.addIf(more > 0, "and {} more; see trimtab alarms --target NAME --limit 1000", more)
+        int next = offset + list.alarms().size();
+        int more = list.total() - next;
+        return lines.addIf(more > 0, "and {} more; see trimtab alarms --offset {}", more, next)
                 .toList();
     }
 

@@ -143,7 +143,7 @@ final class StatusCommand {
         }
         var alarms = AlarmsDto.of(status);
         Lines lines =
-                new Lines().add(headline(alarms, waiting.toList().isEmpty())).addAll(AlarmText.lines(alarms));
+                new Lines().add(headline(alarms, waiting.toList().isEmpty())).addAll(AlarmText.lines(alarms, 0));
         section(lines, "Waiting for you", waiting.toList());
         section(lines, "Rollouts", rollouts.toList());
         return lines.toList();
