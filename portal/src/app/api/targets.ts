@@ -5,7 +5,7 @@ import { entryOf, parsePath } from '../model/path';
 import { Configurations, ListQuery, Page } from './configurations';
 import { Http } from './http';
 import { Problem } from './problem';
-import { url } from './url';
+import { QueryOf, url } from './url';
 
 /** What the server observes of a target's backend. */
 export type State = components['schemas']['TargetState'];
@@ -40,15 +40,25 @@ export class Targets {
   private readonly configurations = inject(Configurations);
   private readonly basket = inject(Basket);
 
-  /** Some of the targets, with description and state; somebody who may not read the server's configuration gets all of theirs, without. */
+  /** Some of the targets, with description and state; somebody who may not read the server's configuration gets theirs, without. */
   async page(query: ListQuery, signal?: AbortSignal): Promise<Page<Target>> {
     try {
-      const all = { content: 'all', fields: 'name,model,version,description,state', ...query };
+      const all = { content: 'all', fields: 'name,model,version,description,label,state', ...query };
       return await this.configurations.list<Target>(SYSTEM, TARGETS, all, signal);
     } catch (error) {
       if (![403, 404].includes(Problem.from(error).status)) throw error;
-      const entries = query.filter ? [] : (await this.list(signal)).filter(({ name }) => name !== SYSTEM);
-      return { entries, count: entries.length, next: '' };
+      return this.select({ selector: '*', limit: query.limit, cursor: query.cursor }, signal);
+    }
+  }
+
+  /** A page of those that a label selector matches, which may be none. */
+  async select(query: QueryOf<'/api/v1/targets', 'get'>, signal?: AbortSignal): Promise<Page<Target>> {
+    try {
+      const { targets, count, next } = await this.http.get(url('/api/v1/targets'), { ...query, details: true }, signal);
+      return { entries: targets, count: count ?? targets.length, next: next ?? '' };
+    } catch (error) {
+      if (Problem.from(error).status !== 404) throw error;
+      return { entries: [], count: 0, next: '' };
     }
   }
 

@@ -56,8 +56,8 @@ export class Attention {
     void this.waiting.now();
   }
 
-  list(shelved: boolean, signal: AbortSignal): Promise<AlarmList> {
-    return this.get(url('/api/v1/alarms'), signal, { limit: this.isShown ? ALARMS_MAX : 1, shelved: shelved || undefined });
+  list(shelved: boolean, signal: AbortSignal, selector = ''): Promise<AlarmList> {
+    return this.get(url('/api/v1/alarms'), signal, { limit: this.isShown ? ALARMS_MAX : 1, shelved: shelved || undefined, selector: selector || undefined });
   }
 
   private async waitingFor(signal: AbortSignal): Promise<Waiting> {

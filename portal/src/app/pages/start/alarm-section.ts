@@ -5,12 +5,15 @@ import { Connection } from '../../api/connection';
 import { SEVERITIES } from '../../model/alarms';
 import { latest } from '../../ui/latest';
 import { ProblemNote } from '../../ui/problem-note';
+import { SelectorBox } from '../../ui/selector-box';
 import { AlarmRow } from './alarm-row';
+
+const FEW = 5;
 
 /** The alarms that stand, the worst first; those that are closed or shelved are folded away. */
 @Component({
   selector: 'tt-alarm-section',
-  imports: [AlarmRow, ProblemNote, RouterLink],
+  imports: [AlarmRow, ProblemNote, RouterLink, SelectorBox],
   templateUrl: './alarm-section.html',
   styles: `
     :host {
@@ -48,7 +51,15 @@ import { AlarmRow } from './alarm-row';
 export class AlarmSection {
   protected readonly attention = inject(Attention);
   protected readonly connection = inject(Connection);
-  protected readonly list = this.attention.alarms.value;
+  protected readonly selector = signal('');
+  /** Read again with each poll of all alarms, which the heading and the menu go on counting. */
+  protected readonly selected = resource({
+    params: () => (this.selector() ? { selector: this.selector(), all: this.attention.alarms.value() } : undefined),
+    loader: ({ params, abortSignal }) => this.attention.list(false, abortSignal, params.selector),
+  });
+  private readonly lastSelected = latest(this.selected, this.selector);
+  protected readonly list = computed(() => (this.selector() ? this.lastSelected() : this.attention.alarms.value()));
+  protected readonly offersSelector = computed(() => !!this.selector() || (this.attention.alarms.value()?.total ?? 0) > FEW);
   protected readonly open = computed(() => this.list()?.alarms.filter(one => one.operatorState !== 'closed') ?? []);
   protected readonly closed = computed(() => this.list()?.alarms.filter(one => one.operatorState === 'closed') ?? []);
   protected readonly counts = computed(() =>
@@ -59,7 +70,7 @@ export class AlarmSection {
   protected readonly showsShelved = signal(false);
   protected readonly shelf = resource({
     params: () => (this.showsShelved() ? this.list()?.counts['shelved'] : undefined),
-    loader: ({ abortSignal }) => this.attention.list(true, abortSignal),
+    loader: ({ abortSignal }) => this.attention.list(true, abortSignal, this.selector()),
   });
   protected readonly shelved = latest(this.shelf);
 

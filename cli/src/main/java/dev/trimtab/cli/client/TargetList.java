@@ -6,13 +6,12 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.contract.targets.TargetListDto;
-import dev.trimtab.contract.targets.TargetsApi;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Reads which targets there are, and what the server observes of each. */
 public final class TargetList {
-    private static final String SYSTEM = "system";
+    private static final String ENTRIES = "/system/v1.0.x/system/system/targets/target";
 
     private final ApiClient api;
 
@@ -40,8 +39,8 @@ public final class TargetList {
     private Map<String, JsonNode> states() {
         Map<String, JsonNode> states = new HashMap<>();
         try {
-            String systemUrl = Call.of(TargetsApi.GET_TARGET, SYSTEM).send(api).url();
-            var request = ApiRequest.get(systemUrl + "/system/targets/target").query("content", "state");
+
+            var request = ApiRequest.get(ENTRIES).query("content", "state");
             for (JsonNode target : api.send(request).body()) {
                 if (target.has("state")) {
                     states.put(target.path("name").asText(), target.path("state"));

@@ -24,14 +24,14 @@ public final class WriteCommands {
                 "Example: trimtab set --target acme '/traffic-class[traffic-class-id=gold]' '{\"qci\": 4, \"arp\": 2}'",
                 "Many:    trimtab set -l region=north '/interfaces/interface[name=*]/config/mtu' 9000",
                 "A VALUE that begins with a hyphen comes after --, and a member that is null is deleted.");
-        var targets = set.options(new TargetsOption());
+        var targets = set.targets();
         var value = set.options(new ValueArguments(set.terminal()));
         changes(set, api -> value.request(api, targets));
     }
 
     public static void delete(Declaration delete) {
         delete.describe("Deletes a value and everything below it.");
-        var targets = delete.options(new TargetsOption());
+        var targets = delete.targets();
         var path = delete.argument("PATH", "such as /site[site-id=a]/slice[slice-id=b]", ConfigPath.class);
         changes(
                 delete,
@@ -70,7 +70,7 @@ public final class WriteCommands {
         diff.describe(
                 "Shows what a set would change, and every rule it would break; nothing is changed.",
                 "Of a delete, 'trimtab delete --dry-run' shows the same. NO_COLOR=1 leaves the colours out.");
-        var targets = diff.options(new TargetsOption());
+        var targets = diff.targets();
         var value = diff.options(new ValueArguments(diff.terminal()));
         diff.prints(api -> value.request(api, targets).query("dry-run", true), diff.printer()::wouldChange);
     }

@@ -9,6 +9,7 @@ import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.TargetOption;
+import dev.trimtab.cli.common.TargetsOption;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
@@ -36,6 +37,7 @@ public final class Declaration extends Syntax {
 
     private final Terminal terminal;
     private final ServerOptions server;
+    private Runnable check = () -> {};
 
     public Declaration(Terminal terminal, String name) {
         super(name);
@@ -76,6 +78,13 @@ public final class Declaration extends Syntax {
         return options(new TargetOption())::name;
     }
 
+    /** Adds {@code -t} and {@code -l}, of which one is required. */
+    public TargetsOption targets() {
+        TargetsOption targets = options(new TargetsOption());
+        check = targets::isSelector;
+        return targets;
+    }
+
     /** Adds a {@code -t} that may be left out. */
     public Supplier<String> optionalTarget(String description) {
         return option("-t, --target TARGET", description);
@@ -84,6 +93,7 @@ public final class Declaration extends Syntax {
     /** Does anything with a client of the server. */
     public void runs(Action action) {
         executes(() -> {
+            check.run();
             try (ApiClient api = server.connect()) {
                 return action.run(api);
             }

@@ -204,6 +204,29 @@ class AlarmsApiTest {
     }
 
     @Test
+    void selectorsChooseAlarmsAndShelvesFollowTheLabels() {
+        String region = SYSTEM + "/targets/target/acme/label/region";
+        String shelf = SYSTEM + "/alarms/shelf/works";
+        raise("acme:/", "probe:/");
+        assertThat(rest.put(shelf, "{'selector': 'region=north'}").text()).contains("matches no target");
+        assertThat(rest.put(shelf, "{'selector': 'region in north'}").text()).contains("at character 11");
+        rest.put(region, "{'value': 'north'}");
+
+        assertThat(rest.get(ALARMS + "?selector=region").json().findValuesAsText("resource"))
+                .containsExactly("acme:/");
+        assertThat(rest.get(ALARMS + "?offset=1").json().path("alarms")).hasSize(1);
+        assertThat(as("stranger", "GET", ALARMS + "?selector=region", "").status())
+                .isEqualTo(404);
+
+        rest.put(shelf, "{'selector': 'region=north'}");
+        await().untilAsserted(() -> assertThat(seenBy("admin")).containsExactly("probe:/"));
+        rest.put(region, "{'value': 'south'}");
+        assertThat(alarm("type", "setting-without-effect").path("text").asText())
+                .contains("'region=north', which matches no target");
+        alarm("resource", "acme:/");
+    }
+
+    @Test
     void closedAndShelvedAlarmsAreNotCounted() {
         raise("acme:/", "probe:/");
         rest.post(alarm("target", "acme").path("url").asText() + "/set-operator-state", "{'state': 'closed'}");
