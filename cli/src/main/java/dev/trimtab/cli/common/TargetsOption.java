@@ -1,10 +1,8 @@
 package dev.trimtab.cli.common;
 
+import dev.trimtab.client.WrongInputException;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** One target by {@code -t}, or many by {@code -l}. A command whose target is an argument uses {@link SelectorOption} alone. */
 public final class TargetsOption {
@@ -17,15 +15,10 @@ public final class TargetsOption {
     @Mixin
     private final SelectorOption selector = new SelectorOption();
 
-    @Spec(Spec.Target.MIXEE)
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec command;
-
     /** Whether it is {@code -l}. Refuses both options together, and neither. */
     public boolean isSelector() {
         if (selector.isGiven() != name.isEmpty()) {
-            throw new ParameterException(
-                    command.commandLine(),
+            throw new WrongInputException(
                     name.isEmpty()
                             ? "Missing required option: '--target=TARGET' or '--selector=SELECTOR'"
                             : "--target and --selector exclude each other");

@@ -37,7 +37,7 @@ public final class TargetCommands {
         var search = targets.option("--search TEXT", "only those with this in their name");
         var sync = targets.option("--sync STATES", "only those in one of these states, such as drifted,unreachable");
         var limit = targets.optionOf("--limit COUNT", "how many at most, up to 1000; all without it", Integer.class);
-        var after = targets.option("--after TARGET", "only those after this one; for the next page");
+        var after = targets.option("--after TEXT", "only those after this name; for the next page");
         targets.printsJson(
                 api -> {
                     var all = Call.of(TargetsApi.LIST_TARGETS);

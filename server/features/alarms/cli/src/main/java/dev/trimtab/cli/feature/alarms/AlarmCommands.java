@@ -57,7 +57,7 @@ public final class AlarmCommands implements FeatureCommands {
         var selector = alarms.options(new SelectorOption());
         var shelved = alarms.flag("--shelved", "the shelved ones");
         var limit = alarms.option("--limit N", "how many at most, up to 1000; 200 without it", 200);
-        var offset = alarms.optionOf("--offset N", "how many to skip; for the next page", Integer.class);
+        var offset = alarms.optionOf("--offset COUNT", "how many to skip; for the next page", Integer.class);
         alarms.prints(
                 _ -> selector.addTo(Call.of(AlarmsApi.LIST_ALARMS))
                         .query("offset", offset.get().orElse(null))
