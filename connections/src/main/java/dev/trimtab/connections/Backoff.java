@@ -14,12 +14,19 @@ public record Backoff(Duration first, Duration max) {
     public static final Backoff DEFAULT = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
     private static final double JITTER = 0.2;
+    private static final int QUICK_REDIALS = 10;
+    private static final Backoff LONG_OUTAGE = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(1));
 
     /** The pause after so many failures, less up to a fifth by chance, so that those who failed together do not retry together. */
     public Duration after(int failures) {
         Duration pause = withoutJitter(failures);
         return pause.minusMillis(
                 (long) (pause.toMillis() * ThreadLocalRandom.current().nextDouble(JITTER)));
+    }
+
+    /** The pause before connecting again. A peer that is still away after ten tries is tried less and less often, down to once a minute. */
+    public Duration beforeRedial(int failures) {
+        return failures <= QUICK_REDIALS ? after(failures) : LONG_OUTAGE.after(failures - QUICK_REDIALS);
     }
 
     /** The longest that {@link #after} can be. */

@@ -8,6 +8,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
@@ -55,7 +56,10 @@ public final class HttpClients implements AutoCloseable {
             throws IOException, TimeoutException, InterruptedException {
         Optional<SSLContext> own = tls.ownContext();
         HttpClient client = own.isEmpty() ? shared() : create(CONNECT_TIMEOUT, own);
-        var answer = client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax));
+        // Not sendAsync: its answer waits for a thread of the common pool, whatever fills that.
+        var answer = new FutureTask<>(
+                () -> client.send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), bytesMax)));
+        Thread.startVirtualThread(answer);
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

@@ -3,6 +3,7 @@ package dev.trimtab.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,5 +34,15 @@ class BackoffTest {
                         .distinct())
                 .hasSizeGreaterThan(100)
                 .allSatisfy(millis -> assertThat(millis).isBetween(8_000L, 10_000L));
+    }
+
+    @Test
+    void redialsOfALongOutageAreRareAndSpread() {
+        var usual = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5));
+
+        assertThat(usual.beforeRedial(10)).isLessThanOrEqualTo(Duration.ofSeconds(5));
+        assertThat(IntStream.range(0, 100).mapToObj(_ -> usual.beforeRedial(20)).distinct())
+                .hasSizeGreaterThan(10)
+                .allSatisfy(pause -> assertThat(pause).isBetween(Duration.ofSeconds(48), Duration.ofSeconds(60)));
     }
 }

@@ -16,6 +16,10 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
@@ -96,5 +100,24 @@ class HttpClientsTest {
 
         assertThatExceptionOfType(TimeoutException.class)
                 .isThrownBy(() -> clients.send(request, Tls.DEFAULT, Duration.ofMillis(300), 2));
+    }
+
+    @Test
+    void answersAndRetriesDoNotWaitForTheCommonPool() throws Exception {
+        HttpRequest request = serve(HttpServer.create(), "http", "/");
+        var release = new Semaphore(0);
+        int threads = Math.max(2, ForkJoinPool.getCommonPoolParallelism());
+        for (int i = 0; i < threads; i++) {
+            ForkJoinPool.commonPool().execute(release::acquireUninterruptibly);
+        }
+        try {
+            var retried = new CountDownLatch(1);
+            Later.run(Duration.ofMillis(1), retried::countDown);
+
+            assertThat(clients.send(request, Tls.DEFAULT, LONG, 2).body()).hasSize(2);
+            assertThat(retried.await(1, TimeUnit.MINUTES)).isTrue();
+        } finally {
+            release.release(threads);
+        }
     }
 }

@@ -3,7 +3,9 @@ package dev.trimtab.southbound;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
@@ -26,6 +28,7 @@ import dev.trimtab.southbound.diff.DeviceMemory;
 import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.drift.Intact;
 import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
 import dev.trimtab.southbound.reconcile.EffectQuery;
@@ -34,15 +37,16 @@ import dev.trimtab.southbound.reconcile.Mastership;
 import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.reconcile.Releases;
 import dev.trimtab.southbound.reconcile.Results;
+import dev.trimtab.southbound.reconcile.Resync;
 import dev.trimtab.southbound.reconcile.SentRevisions;
 import dev.trimtab.southbound.reconcile.SentRevisionsByBackend;
 import dev.trimtab.southbound.reconcile.SetAside;
 import dev.trimtab.southbound.reconcile.UnrestoredBackend;
 import dev.trimtab.southbound.state.Accounting;
-import dev.trimtab.southbound.state.InitialSync;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.TargetState;
+import dev.trimtab.southbound.state.Telemetry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -65,6 +69,7 @@ final class BackendController implements Controller {
     private final Accounting accounting;
     private final Backlog backlog = new Backlog();
     private final LateSets lateSets;
+    private final Pacer.Turn turn;
     private volatile @Nullable DriftWatch watch;
     private volatile @Nullable Previewer previewer;
 
@@ -81,12 +86,12 @@ final class BackendController implements Controller {
 
             UnrestoredTargets unrestored,
 
-            InitialSync initialSync,
+            Telemetry telemetry,
             Adoption adoption,
             BiPredicate<TargetId, Path> environment,
             Supervisor supervisor,
             InstantSource clock,
-            int reportedLeavesMax,
+            Pacer resyncs,
             ApplyObserver observer,
             Function<TargetSnapshot, Claims> claims) {}
 
@@ -95,6 +100,7 @@ final class BackendController implements Controller {
         this.settings = settings;
         this.connection = requireNonNull(settings.backends().get(name));
         this.shared = shared;
+        this.turn = shared.resyncs().turn();
         this.report = new StateReport(state, name, shared.clock());
         this.accounting = new Accounting(report);
         this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
@@ -110,6 +116,12 @@ final class BackendController implements Controller {
 
     Backlog backlog() {
         return backlog;
+    }
+
+    /** A backend with a change goes before those that only wait to be compared. */
+    void add(Change change) {
+        backlog.add(change);
+        turn.hurry();
     }
 
     String progress() {
@@ -216,7 +228,7 @@ final class BackendController implements Controller {
     }
 
     @Override
-    public void run(Context supervision) {
+    public void run(Context supervision) throws InterruptedException {
         shared.releases().recordRemoval(id.target());
         boolean isRestored = shared.unrestored().reason(id.target()).isEmpty();
         long term = shared.mastership().next();
@@ -245,6 +257,12 @@ final class BackendController implements Controller {
                 new DeviceMemory(shared.store(), id),
                 shared.environment());
         var setAside = new SetAside(context, shared.store());
+        report.term(term);
+        turn.await(context.hasChangesWaiting() || connection.adapter() != null);
+        if (backlog.isClosed()) {
+            turn.end();
+            return;
+        }
         Backend backend = connect();
         var drift = new DriftWatch(context, backend, backlog, shared.adoption());
         watch = drift;
@@ -253,12 +271,13 @@ final class BackendController implements Controller {
         Supervised driftCheck = shared.supervisor().start(drift);
         Runnable onApplied = () -> {
             supervision.succeeded();
-            shared.initialSync().confirmed(id.target());
+            shared.telemetry().initialSync().confirmed(id.target());
             drift.applied();
         };
         try {
             if (isRestored) {
-                new Reconciler(context, backend, backlog, setAside, term, onApplied, drift::look).run();
+                var resync = new Resync(context, backend, term, turn, given -> Intact.isOn(backend, given, context));
+                new Reconciler(context, backend, backlog, setAside, resync, onApplied, drift::look).run();
             } else {
                 new UnrestoredBackend(context, backend, backlog).run();
             }
@@ -286,8 +305,8 @@ final class BackendController implements Controller {
                         shared.targets(),
                         report,
                         shared.clock(),
-                        shared.initialSync(),
-                        shared.reportedLeavesMax()));
+                        shared.telemetry(),
+                        connection.telemetry().isEnabled()));
         Runnable onSession = () -> {
             backlog.signal();
             Backend connected = backend.get();

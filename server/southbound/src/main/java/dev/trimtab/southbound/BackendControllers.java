@@ -131,7 +131,7 @@ final class BackendControllers {
 
     synchronized void add(Change change) {
         if (change.tree() == Change.Tree.INTENDED) {
-            of(change.target()).forEach(backend -> backend.backlog().add(change));
+            of(change.target()).forEach(backend -> backend.add(change));
         }
     }
 

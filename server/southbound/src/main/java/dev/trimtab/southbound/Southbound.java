@@ -1,6 +1,7 @@
 package dev.trimtab.southbound;
 
 import dev.trimtab.claims.ClaimIndex;
+import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -35,6 +36,7 @@ import dev.trimtab.southbound.reconcile.Results;
 import dev.trimtab.southbound.reconcile.SentRevisionsByBackend;
 import dev.trimtab.southbound.state.InitialSync;
 import dev.trimtab.southbound.state.StateReports;
+import dev.trimtab.southbound.state.Telemetry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -57,6 +59,10 @@ public final class Southbound implements Backends, AutoCloseable {
     public static final int REPORTED_LEAVES_DEFAULT = 100_000;
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    /** How many backends are connected and brought in sync at a time, and how long a slow one counts among them. */
+    private static final int RESYNCS_MAX = 64;
+
+    private static final Duration RESYNC_PATIENCE = Duration.ofSeconds(1);
 
     /** The author of the transactions that adopt drift. */
     private static final Principal BACKENDS = Principal.ofServer("backends", Source.SERVER);
@@ -150,12 +156,12 @@ public final class Southbound implements Backends, AutoCloseable {
                 releases,
                 new RevisionMarks(store, targets),
                 unrestored,
-                initialSync,
+                Telemetry.of(initialSync, reportedLeavesMax),
                 adoption,
                 environment,
                 supervisor,
                 clock,
-                reportedLeavesMax,
+                new Pacer(RESYNCS_MAX, RESYNC_PATIENCE),
                 observer,
                 new ClaimIndex(transactions)::of));
     }

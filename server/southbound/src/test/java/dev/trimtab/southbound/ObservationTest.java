@@ -2,6 +2,7 @@ package dev.trimtab.southbound;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.Operation;
@@ -27,6 +28,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What backends say of themselves. */
 class ObservationTest {
@@ -206,6 +209,32 @@ class ObservationTest {
         backends.getFirst().connect(0);
 
         await().untilAsserted(() -> assertThat(state("last-error")).isEqualTo("\"nobody listens there\""));
+    }
+
+    @Test
+    void connectionWithoutTelemetryIsNotSubscribedTo() {
+        server.commit(connection("{\"telemetry\":false}"));
+        await().until(() -> backends.size() == 2);
+        FakeBackend device = backends.getLast();
+        device.has(new Backend.Module("trimtab-adapter", ""));
+        device.connect(1);
+
+        await().until(() -> device.follower("/trimtab-adapter:systems") != null);
+        assertThat(device.follower("/")).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {"telemetry-path":["/bulb/volts"]}|is no node of
+        {"telemetry":false,"telemetry-interval":5}|have no effect
+        {"protocol":"netconf","port":830,"tls":true,"credentials":"lab","telemetry-path":["/bulb"]}|Only gNMI
+        """)
+    void telemetrySettingsWithoutEffectAreRefused(String settings, String reason) {
+        assertThatThrownBy(() -> server.commit(connection(settings))).hasMessageContaining(reason);
+    }
+
+    private static Operation connection(String json) {
+        return update(TargetId.SYSTEM, "/system/targets/target[name=lamp]/connection", json);
     }
 
     private ReportListener follower(String path) {

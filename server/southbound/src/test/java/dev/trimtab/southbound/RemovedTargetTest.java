@@ -3,6 +3,7 @@ package dev.trimtab.southbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
@@ -22,6 +23,7 @@ import dev.trimtab.southbound.reconcile.Mastership;
 import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.reconcile.Releases;
 import dev.trimtab.southbound.reconcile.Results;
+import dev.trimtab.southbound.reconcile.Resync;
 import dev.trimtab.southbound.reconcile.SentRevisions;
 import dev.trimtab.southbound.reconcile.SetAside;
 import dev.trimtab.southbound.state.Accounting;
@@ -108,7 +110,14 @@ class RemovedTargetTest {
                     (_, _) -> false);
             backlog.signal();
 
-            new Reconciler(context, backend, backlog, new SetAside(context, server.store()), 1, () -> {}, () -> {})
+            new Reconciler(
+                            context,
+                            backend,
+                            backlog,
+                            new SetAside(context, server.store()),
+                            new Resync(context, backend, 1, new Pacer(1, Duration.ofSeconds(1)).turn(), _ -> false),
+                            () -> {},
+                            () -> {})
                     .run();
 
             assertThat(backlog.isClosed()).isTrue();

@@ -107,7 +107,7 @@ class SouthboundTest {
         isDeposed = true;
         backend().answer();
 
-        await().until(() -> "\"this node does not lead the cluster\"".equals(state("last-error")));
+        await().until(() -> String.valueOf(state("last-error")).contains("this node does not lead the cluster"));
         assertThat(state("sync")).isEqualTo("\"pending\"");
         assertThat(server.store().results(index)).isEmpty();
         assertThat(backend().changes()).hasSize(2);
@@ -182,15 +182,16 @@ class SouthboundTest {
     }
 
     @Test
-    void newSessionGetsTheWholeConfigurationAgain() throws InterruptedException {
+    void backendThatComesBackEmptyGetsTheWholeConfigurationAgain() throws InterruptedException {
         applied(update("/item[name=pen]/price", "3"));
         int before = backend().changes().size();
 
         backend().connect(0);
         await().until(() -> "\"unreachable\"".equals(state("sync")));
+        backend().reset();
         backend().connect(2);
 
-        await().until(() -> backend().changes().size() == before + 1);
+        await().until(() -> backend().changes().size() == before + 2); // the first one has only the term
         assertThat(backend().changes().getLast().replacements())
                 .singleElement()
                 .satisfies(one -> assertThat(one.path()).isEqualTo(Path.ROOT));

@@ -100,6 +100,19 @@ final class Client implements AutoCloseable {
         send(update(target, leaf(entry), '"' + value + '"'));
     }
 
+    /** Sets a leaf of the targets {@code d0}, {@code d1} and so on in one transaction, and returns when their backends have applied it. */
+    void setLeafOfAll(int targets, String value) {
+        var options = SetOptions.newBuilder().setSynchronous(true);
+        options.getApplyTimeoutBuilder().setSeconds(300);
+        SetRequest.Builder request = SetRequest.newBuilder().addExtension(SetExtension.of(options.build()));
+        Update update = update("", leaf(0), '"' + value + '"').getUpdate(0);
+        for (int i = 0; i < targets; i++) {
+            request.addUpdate(
+                    update.toBuilder().setPath(update.getPath().toBuilder().setTarget("d" + i)));
+        }
+        send(request);
+    }
+
     /** A dry run of {@link #setLeaf}. */
     void checkLeaf(String target, int entry, String value) {
         send(update(target, leaf(entry), '"' + value + '"').addExtension(DRY_RUN));
@@ -150,7 +163,7 @@ final class Client implements AutoCloseable {
                 .build();
     }
 
-    private static String leaf(int entry) {
+    static String leaf(int entry) {
         return "/y[a=" + entry + "]/b";
     }
 
@@ -162,7 +175,7 @@ final class Client implements AutoCloseable {
         stub.set(request.build());
     }
 
-    private static SetRequest.Builder update(String target, String path, String json) {
+    static SetRequest.Builder update(String target, String path, String json) {
         return SetRequest.newBuilder()
                 .setPrefix(dev.trimtab.proto.gnmi.Path.newBuilder().setTarget(target))
                 .addUpdate(Update.newBuilder()

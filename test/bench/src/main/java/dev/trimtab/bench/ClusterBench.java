@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /** Three nodes on this machine: their Sets beside three members of etcd, their heap beside a single node's, and how long writes stop when the leader is killed. */
 final class ClusterBench {
-    private static final String TARGET = "flat";
+    static final String TARGET = "flat";
     private static final int NODES = 3;
     private static final int ENTRIES = 100_000;
     private static final int CLIENTS = 64;
@@ -176,7 +176,7 @@ final class ClusterBench {
                 times.p50().compareTo(FAIL_OVER_MAX) <= 0);
     }
 
-    private static void setWithRetries(Client client, String value) {
+    static void setWithRetries(Client client, String value) {
         long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
         while (true) {
             try {

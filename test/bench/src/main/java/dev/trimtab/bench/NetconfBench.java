@@ -121,7 +121,8 @@ record NetconfBench(Path folder) {
                         false,
                         null,
                         DeviceProfile.STANDARD,
-                        NetconfSettings.of("standard", _ -> Optional.empty())),
+                        NetconfSettings.of("standard", _ -> Optional.empty()),
+                        ConnectionSettings.Telemetry.ALL),
                 news::countDown);
         news.await();
         return backend;

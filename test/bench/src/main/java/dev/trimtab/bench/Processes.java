@@ -126,11 +126,12 @@ final class Processes {
     }
 
     /** @param program prints its port as {@link Echo} does */
-    static EchoProcess echo(Class<?> program) {
+    static EchoProcess echo(Class<?> program, String... arguments) {
         try {
             List<String> command = new ArrayList<>(List.of(JAVA, "-Xmx1g", CostMeter.ON_LOOPBACK));
             command.addAll(QUIET);
             command.addAll(List.of("-cp", CLASS_PATH, program.getName()));
+            command.addAll(List.of(arguments));
             Process process = new ProcessBuilder(command)
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();

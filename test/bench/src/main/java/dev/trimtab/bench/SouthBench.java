@@ -112,7 +112,7 @@ final class SouthBench {
         String targets = IntStream.range(0, count)
                 .mapToObj(i -> """
                         {"name":"t%d","model":"flat","version":"1.0.0",
-                         "connection":{"address":"127.0.0.1","port":%d,"tls":false,"exclusive":true}}""".formatted(i, backend.port()))
+                         "connection":{"address":"127.0.0.1","port":%d,"tls":false,"exclusive":true,"read-back":false}}""".formatted(i, backend.port()))
                 .collect(Collectors.joining(",", "{\"target\":[", "]}"));
         client.set("system", "/system/targets", targets);
         for (int i = 0; i < count; i++) {

@@ -2,7 +2,6 @@ package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.RulePattern;
-import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -24,8 +23,11 @@ final class ConnectionPathCheck implements AdmissionCheck {
         List<Violation> violations = new ArrayList<>();
         for (TargetSettings target : write.changedSettings()) {
             List<RulePattern> paths = target.backends().values().stream()
-                    .map(ConnectionSettings::drift)
-                    .flatMap(drift -> Stream.concat(drift.strictPaths().stream(), drift.hashedPaths().stream()))
+                    .flatMap(one -> Stream.of(
+                            one.drift().strictPaths(),
+                            one.drift().hashedPaths(),
+                            one.telemetry().paths()))
+                    .flatMap(List::stream)
                     .toList();
             Optional<LoadedModel> model = paths.isEmpty() ? Optional.empty() : write.model(target.target());
             for (RulePattern path : paths) {

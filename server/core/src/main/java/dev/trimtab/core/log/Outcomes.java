@@ -35,11 +35,14 @@ public final class Outcomes {
      * @param revisions the targets asked for, each with the revision that the transaction led to
      */
     public List<TargetResult> of(long index, Map<TargetId, Revision> revisions) {
-        List<TargetResult> noted = store.results(index);
+        Map<TargetId, List<TargetResult>> noted =
+                store.results(index).stream().collect(Collectors.groupingBy(TargetResult::target));
         List<TargetResult> results = new ArrayList<>();
         new TreeMap<>(revisions)
-                .forEach((target, revision) ->
-                        worst(answers(index, target, revision, noted).values()).ifPresent(results::add));
+                .forEach((target, revision) -> worst(
+                                answers(index, target, revision, noted.getOrDefault(target, List.of()))
+                                        .values())
+                        .ifPresent(results::add));
         return results;
     }
 

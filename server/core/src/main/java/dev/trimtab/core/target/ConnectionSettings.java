@@ -30,7 +30,8 @@ public record ConnectionSettings(
         boolean deletesOnRemoval,
         @Nullable Embedded adapter,
         DeviceProfile profile,
-        @Nullable NetconfSettings netconf) {
+        @Nullable NetconfSettings netconf,
+        Telemetry telemetry) {
     public ConnectionSettings {
         addresses = List.copyOf(addresses);
     }
@@ -58,7 +59,8 @@ public record ConnectionSettings(
                 deletesOnRemoval,
                 null,
                 DeviceProfile.STANDARD,
-                null);
+                null,
+                Telemetry.ALL);
     }
 
     /** Settings for an adapter inside the server. Its name stands in the place of an address. */
@@ -76,7 +78,18 @@ public record ConnectionSettings(
                 deletesOnRemoval,
                 adapter,
                 DeviceProfile.STANDARD,
-                null);
+                null,
+                Telemetry.ALL);
+    }
+
+    /**
+     * The state that the server subscribes to.
+     *
+     * @param paths empty for all of it
+     * @param interval between two samples; zero lets the backend choose
+     */
+    public record Telemetry(boolean isEnabled, List<RulePattern> paths, Duration interval) {
+        public static final Telemetry ALL = new Telemetry(true, List.of(), Duration.ZERO);
     }
 
     /** An adapter inside the server, with all that it is started with. */

@@ -41,7 +41,11 @@ public final class Additions {
 
     /** The deletes that would remove the outermost additions at and below a place. Of a leaf-list they have the added values. */
     public List<Edit.Delete> at(Path place) {
-        boolean isInside = Nodes.entityAround(model, place).filter(this::isOurs).isPresent();
+        return at(place, Nodes.entityAround(model, place).filter(this::isOurs).isPresent());
+    }
+
+    /** The same; {@code isInside} says whether all below the place is ours. */
+    public List<Edit.Delete> at(Path place, boolean isInside) {
         return shown(place)
                 .flatMap(node -> walk(node, isInside))
                 .map(added -> new Edit.Delete(

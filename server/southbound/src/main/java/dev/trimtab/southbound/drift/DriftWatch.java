@@ -213,9 +213,7 @@ public final class DriftWatch implements Controller {
 
     /** Many targets that begin together are not asked together. */
     private Duration first() {
-        return policy != Policy.CORRECT
-                ? SOON
-                : Duration.ofMillis(1 + Math.floorMod(target.hashCode() * 31L, interval.toMillis()));
+        return Duration.ofMillis(1 + Math.floorMod(target.hashCode() * 31L, interval.toMillis()));
     }
 
     @SuppressWarnings("WaitNotInLoop") // a time limit is one of the reasons to return

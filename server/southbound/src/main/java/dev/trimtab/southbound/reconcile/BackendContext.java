@@ -12,6 +12,7 @@ import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -61,7 +62,14 @@ public record BackendContext(
         }
     }
 
-    /** Whether each new session gets the whole configuration, whatever the backend has. */
+    /** Whether the target has a revision that the backend has not confirmed. */
+    public boolean hasChangesWaiting() {
+        Optional<Revision> intended =
+                targets.findLoaded(id.target()).map(view -> view.snapshot().revision());
+        return !intended.equals(held.confirmed().map(TargetSnapshot::revision));
+    }
+
+    /** Whether a new session gets the whole configuration, unless the backend shows that it has it. */
     boolean correctsDrift() {
         return connection.drift().policy() == Policy.CORRECT;
     }

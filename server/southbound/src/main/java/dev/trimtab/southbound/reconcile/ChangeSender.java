@@ -56,8 +56,9 @@ final class ChangeSender {
             List<Backlog.Step> steps,
             @Nullable TimedCommit commit)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException {
-        context.results().requireLeadership(); // a deposed leader counts no attempt
+
         ReadBack.Before before = planner.isAdapter() ? null : readBack.before(intended, plan);
+        context.results().confirmLeadership(); // a deposed leader counts no attempt
         state.isSendingToDevice = before != null;
         ApplyObserver.Attempt attempt = context.observer()
                 .begin(
@@ -94,7 +95,9 @@ final class ChangeSender {
             throws BackendRefusedException, BackendUnavailableException {
         List<BackendChange> parts = planner.parts(change, intended);
         for (int i = 0; i < parts.size(); i++) {
-            context.results().requireLeadership();
+            if (i > 0) {
+                context.results().requireLeadership();
+            }
             try {
                 if (commit == null) {
                     backend.set(parts.get(i));

@@ -3,6 +3,8 @@ package dev.trimtab.southbound.reconcile;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -26,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * Drives one backend to the intended configuration.
  *
  * <p>Level-triggered: each round reads the intended and the applied configuration and sends the difference, and may be repeated. In a new
- * session the backend gets the whole configuration as one atomic change; where drift is not corrected, it is "not verified" until the next
- * drift check. On a shared backend, a change touches only what the server has set.
+ * session the backend gets the whole configuration as one atomic change, unless the {@link Resync} finds it there; where drift is not
+ * corrected, it is "not verified" until the next drift check. On a shared backend, a change touches only what the server has set.
  */
 public final class Reconciler implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
@@ -43,7 +45,7 @@ public final class Reconciler implements Runnable {
     private final Backend backend;
     private final Backlog backlog;
     private final SetAside setAside;
-    private final long term;
+    private final Resync resync;
     private final Runnable onApplied;
     private final Runnable checkDrift;
     private final StateReport report;
@@ -61,6 +63,9 @@ public final class Reconciler implements Runnable {
     private @Nullable TimedCommit timed;
 
     private long session;
+    /** Whether the session has yet to begin with a {@link Resync}. */
+    private boolean isNewSession;
+
     private int failures;
 
     /**
@@ -72,18 +77,18 @@ public final class Reconciler implements Runnable {
             Backend backend,
             Backlog backlog,
             SetAside setAside,
-            long term,
+            Resync resync,
             Runnable onApplied,
             Runnable checkDrift) {
         this.context = context;
         this.backend = backend;
         this.backlog = backlog;
         this.setAside = setAside;
-        this.term = term;
+        this.resync = resync;
         this.onApplied = onApplied;
         this.checkDrift = checkDrift;
         this.report = context.report();
-        this.planner = new ChangePlanner(context, backend, term, state);
+        this.planner = new ChangePlanner(context, backend, resync.term(), state);
         this.sender = new ChangeSender(context, backend, planner, state);
         this.sequence = new TransactionSequence(context, backend, backlog);
         this.gate = new ConfirmationGate(context, backend);
@@ -97,13 +102,30 @@ public final class Reconciler implements Runnable {
     public void run() {
         try (backend;
                 deliveries) {
-            report.term(term);
+
             long wait = 0;
             while (backlog.await(wait)) {
-                wait = round();
+                wait = patientRound();
             }
         } catch (InterruptedException e) {
             log.atDebug().addKeyValue("target", context.id()).log("reconciler is told to stop");
+        }
+    }
+
+    /** A slow store is a reason to wait: the connection stays, and so does what is known of the backend. */
+    private long patientRound() throws InterruptedException {
+        try {
+            return round();
+        } catch (FailureException e) {
+            if (!(e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.OutcomeUnknown)) {
+                throw e;
+            }
+            report.problem(Results.NO_STORE);
+            return RETRIES.after(++failures).toMillis();
+        } finally {
+            if (session != 0 || !backend.problem().isEmpty()) {
+                resync.turn().end();
+            }
         }
     }
 
@@ -131,12 +153,15 @@ public final class Reconciler implements Runnable {
                 timed = null;
             }
             state.applied = null;
-            if (!context.correctsDrift()) {
-                state.unverified = "the backend has not been compared since it was connected";
-            }
+            isNewSession = true;
             setAside.retry(false);
             adapterResults.lostTrack();
             report.connected();
+            report.pending();
+        }
+        if (isNewSession) {
+            beginSession();
+            return round(); // that took time
         }
         Instant now = context.clock().instant();
         if (setAside.nextRetry().filter(now::isAfter).isPresent()) {
@@ -157,12 +182,14 @@ public final class Reconciler implements Runnable {
         if (timed != null) {
             return follow(timed);
         }
+
         Backlog.Waiting waiting = backlog.waiting();
         if (waiting.whole()) {
             setAside.retry(true);
         }
         TargetSnapshot from = state.applied;
         if (from == null
+                || state.isBehindBacklog
                 || waiting.whole()
                 || waiting.incomplete()
                 || !from.model().equals(intended.model())
@@ -181,10 +208,22 @@ public final class Reconciler implements Runnable {
         return send(to, waiting, true, now);
     }
 
+    private void beginSession() throws InterruptedException {
+        state.applied = resync.begin().orElse(null);
+        state.isBehindBacklog = true;
+        isNewSession = false;
+        if (state.applied != null) {
+            state.unverified = report.differs() ? BackendState.UNCOMPARED : "";
+        } else if (!context.correctsDrift()) {
+            state.unverified = "the backend has not been compared since it was connected";
+        }
+    }
+
     private long follow(TimedCommit commit) throws InterruptedException {
-        timed = null;
         try {
-            switch (commit.follow()) {
+            var outcome = commit.follow();
+            timed = null;
+            switch (outcome) {
                 case WAITING -> timed = commit;
                 case KEPT ->
                     confirmed(
@@ -199,6 +238,7 @@ public final class Reconciler implements Runnable {
             }
             return CONFIRMATION_POLL.toMillis();
         } catch (BackendUnavailableException e) {
+            timed = null;
             return unavailable(e);
         }
     }

@@ -31,6 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class Results implements Controller {
     private static final Logger log = LoggerFactory.getLogger(Results.class);
     private static final int BATCH_MAX = 1000;
+    static final String NO_STORE = "the store does not answer, or this node does not lead the cluster";
 
     private final ResultStore store;
     private final Outcomes outcomes;
@@ -91,12 +92,17 @@ public final class Results implements Controller {
         }
     }
 
-    /** A deposed leader sends nothing, and a backend that fences it has refused no change. */
+    /** A deposed leader sends nothing. Fails as the store does. */
+    void confirmLeadership() {
+        store.confirmLeadership();
+    }
+
+    /** The same when something has been sent. A backend that fences a deposed leader has refused no change. */
     void requireLeadership() throws BackendUnavailableException {
         try {
             store.confirmLeadership();
         } catch (FailureException _) {
-            throw new BackendUnavailableException("this node does not lead the cluster");
+            throw new BackendUnavailableException(NO_STORE);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ResultStore;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
 import java.util.Collection;
 import java.util.List;
@@ -151,14 +152,22 @@ public final class SentRevisions {
         if (!ended && fresh != null) {
             snapshots.remove(fresh);
             fresh = null;
-            store.hold(backend, snapshots.keySet());
+            takeBack();
         }
     }
 
     /** The device has rolled a confirmed commit back. What it has at those places now may be somebody else's. */
     synchronized void rolledBack(Revision revision) {
         if (!ended && !revision.equals(confirmed) && snapshots.remove(revision) != null) {
+            takeBack();
+        }
+    }
+
+    private void takeBack() {
+        try {
             store.hold(backend, snapshots.keySet());
+        } catch (FailureException _) {
+            // The store names a revision too many, as after a crash. The next note replaces that.
         }
     }
 

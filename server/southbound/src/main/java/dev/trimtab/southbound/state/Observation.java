@@ -37,8 +37,8 @@ public final class Observation {
     private final Targets targets;
     private final StateReport report;
     private final InstantSource clock;
-    private final InitialSync initialSync;
-    private final int leavesMax;
+    private final Telemetry telemetry;
+    private final boolean followsState;
     private long session;
 
     public Observation(
@@ -47,15 +47,15 @@ public final class Observation {
             Targets targets,
             StateReport report,
             InstantSource clock,
-            InitialSync initialSync,
-            int leavesMax) {
-        this.leavesMax = leavesMax;
+            Telemetry telemetry,
+            boolean followsState) {
         this.id = id;
         this.model = model;
         this.targets = targets;
         this.report = report;
         this.clock = clock;
-        this.initialSync = initialSync;
+        this.telemetry = telemetry;
+        this.followsState = followsState;
     }
 
     /** Begins with a session that it has not seen. */
@@ -70,10 +70,14 @@ public final class Observation {
 
     private void followState(Backend backend, long now) {
         try {
-            if (hasState(model.root())) {
-                initialSync.awaitEnd();
+            if (followsState && hasState(model.root())) {
+                telemetry.initialSync().awaitEnd();
                 new ReportSubscription(
-                                backend, now, Path.ROOT, () -> new Reported(id, model, targets, clock, leavesMax))
+                                backend,
+                                now,
+                                Path.ROOT,
+                                () -> new Reported(id, model, targets, clock, telemetry),
+                                telemetry.pacer().turn())
                         .begin();
             }
         } catch (InterruptedException e) {
@@ -121,7 +125,12 @@ public final class Observation {
             List<Module> modules = modules(backend);
             compare(modules);
             if (SystemsBehind.areToldWith(modules)) {
-                new ReportSubscription(backend, now, SystemsBehind.SYSTEMS, () -> new SystemsBehind(report::systems))
+                new ReportSubscription(
+                                backend,
+                                now,
+                                SystemsBehind.SYSTEMS,
+                                () -> new SystemsBehind(report::systems),
+                                telemetry.pacer().turn())
                         .begin();
             } else {
                 report.systems(List.of());

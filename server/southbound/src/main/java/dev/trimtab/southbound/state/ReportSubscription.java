@@ -1,14 +1,14 @@
 package dev.trimtab.southbound.state;
 
 import dev.trimtab.connections.Backoff;
+import dev.trimtab.connections.Later;
+import dev.trimtab.connections.Pacer;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.ReportListener;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -21,24 +21,35 @@ final class ReportSubscription {
     private final Backend backend;
     private final long session;
     private final Path path;
+    private final Pacer.Turn turn;
     private final Supplier<ReportListener> followers;
 
     /** @param followers gives a new one each time, because all state is sent again */
-    ReportSubscription(Backend backend, long session, Path path, Supplier<ReportListener> followers) {
+    ReportSubscription(Backend backend, long session, Path path, Supplier<ReportListener> followers, Pacer.Turn turn) {
+        this.turn = turn;
         this.backend = backend;
         this.session = session;
         this.path = path;
         this.followers = followers;
     }
 
+    /** Waits for its turn. */
     void begin() {
         begin(0);
     }
 
     /** @param failures how many attempts in a row did not last */
     private void begin(int failures) {
+        try {
+            turn.await(!path.isRoot()); // the systems of an adapter decide whether its target is in sync
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return;
+        }
         if (backend.session() == session) {
             backend.follow(path, new Attempt(followers.get(), failures));
+        } else {
+            turn.end();
         }
     }
 
@@ -55,6 +66,7 @@ final class ReportSubscription {
         @Override
         public void told(List<Path> gone, List<Reading> news) {
             follower.told(gone, news);
+            turn.end();
         }
 
         @Override
@@ -65,11 +77,11 @@ final class ReportSubscription {
         @Override
         public void ended(boolean refused) {
             follower.ended(refused);
+            turn.end();
             if (!refused) {
                 boolean lasted = System.nanoTime() - begun > RETRIES.max().toNanos();
                 int now = lasted ? 1 : failures + 1;
-                CompletableFuture.delayedExecutor(RETRIES.after(now).toMillis(), TimeUnit.MILLISECONDS)
-                        .execute(() -> begin(now));
+                Later.run(RETRIES.after(now), () -> begin(now));
             }
         }
     }

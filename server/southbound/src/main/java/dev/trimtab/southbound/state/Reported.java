@@ -2,6 +2,7 @@ package dev.trimtab.southbound.state;
 
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.runtime.Shares;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.Decoded;
 import dev.trimtab.engine.json.FittingReader;
@@ -38,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state that one target's backend reports: the newest value of each leaf, and no more leaves than a setting allows.
+ * The state that one target's backend reports: the newest value of each leaf, within its own limit and the server's budget.
  *
  * <p>However many values come, the target shows the newest about {@value #PACE_MILLIS} ms later, in one step. Nothing of this is in the log
  * or in the feed. Thread-safe.
@@ -52,7 +53,8 @@ final class Reported implements ReportListener {
     private final LoadedModel model;
     private final Targets targets;
     private final InstantSource clock;
-    private final int leavesMax;
+    private final Telemetry telemetry;
+    private final Shares.Lease room;
     private DataTree tree;
     /** The updates since the state was last published; null if there are none. */
     private @Nullable TreeDraft draft;
@@ -61,8 +63,9 @@ final class Reported implements ReportListener {
     private boolean wasFull;
     private boolean ended;
 
-    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock, int leavesMax) {
-        this.leavesMax = leavesMax;
+    Reported(BackendId backend, LoadedModel model, Targets targets, InstantSource clock, Telemetry telemetry) {
+        this.telemetry = telemetry;
+        this.room = telemetry.budget().lease(backend.toString());
         this.backend = backend;
         this.model = model;
         this.targets = targets;
@@ -77,7 +80,7 @@ final class Reported implements ReportListener {
         }
         if (draft == null) {
             draft = new TreeDraft(tree.takeSnapshot().newModification());
-            CompletableFuture.delayedExecutor(PACE_MILLIS, TimeUnit.MILLISECONDS)
+            CompletableFuture.delayedExecutor(PACE_MILLIS, TimeUnit.MILLISECONDS, telemetry.publisher())
                     .execute(this::flush);
         }
         TreeDraft now = draft;
@@ -88,7 +91,7 @@ final class Reported implements ReportListener {
     private void delete(TreeDraft now, Path path) {
         try {
             for (Match match : PathResolver.expand(model, CanonicalPaths.of(model, path, null), now)) {
-                leaves -= count(match);
+                makeRoom(-count(match));
                 TreeEdits.delete(now, match.instance());
             }
         } catch (FailureException e) {
@@ -171,20 +174,30 @@ final class Reported implements ReportListener {
         }
     }
 
-    /** Counts more leaves, if the limit allows them. */
+    /** Counts more leaves if the limits allow them, or fewer. */
     private boolean makeRoom(int more) {
-        if ((long) leaves + more > leavesMax) {
-            if (!wasFull) {
-                log.atWarn()
-                        .addKeyValue("target", backend)
-                        .addKeyValue("leaves", leaves)
-                        .log("reported state is incomplete; raise the setting reported-leaves-max");
-            }
-            wasFull = true;
-            return false;
+        if ((long) leaves + more > telemetry.leavesMax()) {
+            return full("raise the setting reported-leaves-max");
+        }
+        try {
+            room.add(more);
+        } catch (FailureException _) {
+            return full(
+                    "the server's budget is used up: name fewer paths in connection/telemetry-path, or raise the heap");
         }
         leaves += more;
         return true;
+    }
+
+    private boolean full(String remedy) {
+        if (!wasFull) {
+            log.atWarn()
+                    .addKeyValue("target", backend)
+                    .addKeyValue("leaves", leaves)
+                    .log("reported state is incomplete; " + remedy);
+        }
+        wasFull = true;
+        return false;
     }
 
     @Override
@@ -200,7 +213,7 @@ final class Reported implements ReportListener {
         } catch (DataValidationFailedException e) {
             log.atWarn().addKeyValue("target", backend).setCause(e).log("reported state does not fit together");
             tree = model.newOperationalTree();
-            leaves = 0;
+            makeRoom(-leaves);
         }
         draft = null;
     }
@@ -210,6 +223,7 @@ final class Reported implements ReportListener {
     public synchronized void ended(boolean refused) {
         if (!ended) {
             ended = true;
+            room.close();
             targets.show(backend.target(), backend.name(), model, null, clock.instant());
         }
     }

@@ -49,6 +49,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     private final StoreView view;
     private final TransactionFiles transactions;
     private final BatchProposer batches;
+    private final HoldProposer holds;
     private final Runnable release;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -60,6 +61,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         this.view = replica.view();
         this.transactions = replica.transactions();
         this.batches = new BatchProposer(log, settings.bounds());
+        this.holds = new HoldProposer(log, settings.bounds());
         this.release = release;
     }
 
@@ -163,7 +165,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     }
 
     private void erase(Erasure erasure, List<Long> indexes) {
-        if (log.isOfFirstVersion()) {
+        if (log.version() < 2) {
             throw new Failure.FailedPrecondition("secrets can be erased when all nodes of the cluster are upgraded")
                     .asException();
         }
@@ -185,7 +187,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
             return;
         }
         var note = new StoreOperation.Note(
-                log.isOfFirstVersion()
+                log.version() < 2
                         ? results.stream().map(TargetResult::inFirstVersion).toList()
                         : results);
         if (results.size() > 1 && note.encode().length > settings.bounds().operationBytesMax()) {
@@ -219,7 +221,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
 
     @Override
     public void hold(BackendId backend, Set<Revision> revisions) {
-        log.propose(new StoreOperation.Hold(backend, revisions));
+        holds.hold(backend, revisions);
     }
 
     @Override

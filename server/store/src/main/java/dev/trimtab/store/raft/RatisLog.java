@@ -210,7 +210,7 @@ final class RatisLog implements ReplicatedLog {
     }
 
     @Override
-    public boolean isOfFirstVersion() {
-        return state.version() < 2;
+    public int version() {
+        return state.version();
     }
 }

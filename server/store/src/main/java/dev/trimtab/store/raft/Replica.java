@@ -1,7 +1,6 @@
 package dev.trimtab.store.raft;
 
 import dev.trimtab.core.log.Append;
-import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.CommitOutcome;
 import dev.trimtab.core.log.StoreState;
 import dev.trimtab.core.log.history.SecretEraser;
@@ -93,7 +92,7 @@ final class Replica {
             }
             case StoreOperation.Stage(int offset, byte[] part) -> staged.stage(proposer, offset, part);
             case StoreOperation.Note(var results) -> results.forEach(state::record);
-            case StoreOperation.Hold(BackendId backend, var revisions) -> state.hold(backend, revisions);
+            case StoreOperation.Hold(var held) -> held.forEach(state::hold);
             case StoreOperation.Erase _ -> state.noteErasure();
         }
         return new StoreAnswer(index, List.of(), 0);

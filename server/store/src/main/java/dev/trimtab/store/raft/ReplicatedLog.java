@@ -1,13 +1,14 @@
 package dev.trimtab.store.raft;
 
+import dev.trimtab.store.node.ClusterSettings;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /** The port under {@link RaftConfigStore}: Atomix for a single node, Ratis for a cluster. Thread-safe. See ADR 58. */
 interface ReplicatedLog extends AutoCloseable {
-    /** Whether a member may be of the first release with clusters, so that nothing may be written that it cannot read. */
-    default boolean isOfFirstVersion() {
-        return false;
+    /** The cluster version. Nothing may be written that a member of this version cannot read. */
+    default int version() {
+        return ClusterSettings.VERSION;
     }
 
     /**

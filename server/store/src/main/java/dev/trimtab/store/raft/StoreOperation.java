@@ -13,7 +13,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -51,8 +53,8 @@ sealed interface StoreOperation {
     /** Gives the next term of a lease, which is at least {@code lowest}. */
     record Acquire(String lease, String holder, long lowest) implements StoreOperation {}
 
-    /** Notes what a backend may hold. */
-    record Hold(BackendId backend, Set<Revision> revisions) implements StoreOperation {}
+    /** Notes what backends may hold. The entry has no count, since before cluster version 3 it had one backend. */
+    record Hold(Map<BackendId, Set<Revision>> held) implements StoreOperation {}
 
     /**
      * Takes secrets out of transactions.
@@ -90,10 +92,12 @@ sealed interface StoreOperation {
                     out.writeUTF(holder);
                     out.writeLong(lowest);
                 }
-                case Hold(BackendId backend, var revisions) -> {
+                case Hold(var held) -> {
                     out.writeByte(6);
-                    out.writeUTF(backend.toString());
-                    StoreFormat.writeHeld(revisions, out);
+                    for (var one : held.entrySet()) {
+                        out.writeUTF(one.getKey().toString());
+                        StoreFormat.writeHeld(one.getValue(), out);
+                    }
                 }
                 case Erase(Erasure erasure, var indexes, long first) -> {
                     out.writeByte(9);
@@ -120,12 +124,20 @@ sealed interface StoreOperation {
                 case 3 -> new CommitStaged(in.readInt(), in.readAllBytes());
                 case 4 -> new Note(StoreFormat.readList(in, StoreFormat::readResult));
                 case 5 -> new Acquire(in.readUTF(), in.readUTF(), 1); // of format 2
-                case 6 -> new Hold(BackendId.parse(in.readUTF()), StoreFormat.readHeld(in));
+                case 6 -> readHold(in);
                 case 8 -> new Acquire(in.readUTF(), in.readUTF(), in.readLong());
                 case 9 -> new Erase(Erasure.readFrom(in), StoreFormat.readList(in, DataInput::readLong), in.readLong());
                 default -> throw new IOException("operation of unknown kind " + kind);
             };
         });
+    }
+
+    private static Hold readHold(DataInputStream in) throws IOException {
+        Map<BackendId, Set<Revision>> held = new HashMap<>();
+        do {
+            held.put(BackendId.parse(in.readUTF()), StoreFormat.readHeld(in));
+        } while (in.available() > 0);
+        return new Hold(held);
     }
 
     static byte[] encodeBatch(List<Append> batch) {

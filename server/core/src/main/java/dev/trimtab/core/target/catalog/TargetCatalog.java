@@ -188,7 +188,13 @@ public final class TargetCatalog {
                         ? NetconfSettings.of(
                                 leaf(leaves, "/profile"),
                                 name -> Optional.ofNullable(optional(leaves, "/netconf/" + name)))
-                        : null);
+                        : null,
+                new ConnectionSettings.Telemetry(
+                        !"false".equals(optional(leaves, "/telemetry")),
+                        patterns(leaves, "/telemetry-path"),
+                        optional(leaves, "/telemetry-interval") == null
+                                ? Duration.ZERO
+                                : seconds(leaves, "/telemetry-interval")));
     }
 
     /** A text that is no path fails the transaction that writes it. */

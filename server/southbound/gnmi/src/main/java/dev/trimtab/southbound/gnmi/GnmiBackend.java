@@ -2,6 +2,7 @@ package dev.trimtab.southbound.gnmi;
 
 import com.google.protobuf.Timestamp;
 import dev.trimtab.codec.SetExtension;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.port.action.ActionCall;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.DeviceProfile;
@@ -14,6 +15,8 @@ import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
+import dev.trimtab.proto.gnmi.Subscription;
+import dev.trimtab.proto.gnmi.SubscriptionMode;
 import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.ext.MasterArbitration;
 import dev.trimtab.proto.gnmi.ext.Uint128;
@@ -69,6 +72,7 @@ final class GnmiBackend implements Backend {
     private final Duration timeout;
     private final long messageBytesMax;
     private final Encoding encoding;
+    private final ConnectionSettings.Telemetry telemetry;
     private volatile long sessionWithoutArbitration = -1;
     private volatile Features features = Features.NONE;
     private volatile boolean inspects;
@@ -86,6 +90,7 @@ final class GnmiBackend implements Backend {
         this.connection = connection;
         this.timeout = settings.requestTimeout();
         this.messageBytesMax = settings.messages().bytesMax();
+        this.telemetry = settings.telemetry();
         DeviceProfile profile = settings.profile();
         this.encoding = new Encoding(
                 profile.origin().getBytes(StandardCharsets.UTF_8).length, profile.lacksRoot(), profile.wrapsValues());
@@ -380,10 +385,29 @@ final class GnmiBackend implements Backend {
 
     @Override
     public void follow(Path path, ReportListener follower) {
-        var parts = values.paths().parts(path, node -> Observation.hasState(node) && hasModuleOf(node));
+        List<Path> parts = path.isRoot() && !telemetry.paths().isEmpty()
+                ? telemetry.paths().stream().map(RulePattern::path).toList()
+                : values.paths().parts(path, node -> Observation.hasState(node) && hasModuleOf(node));
+        List<Subscription> subscriptions = parts.stream()
+                .map(part -> mode(path).setPath(values.paths().encode(part)).build())
+                .toList();
         if (!parts.isEmpty()) {
-            connection.report(channel -> new Reports(values, path, parts, follower).begin(channel));
+            connection.report(
+                    channel -> new Reports(values, path, subscriptions, follower, () -> connection.reportEnded(channel))
+                            .begin(channel));
         }
+    }
+
+    private Subscription.Builder mode(Path followed) {
+        Subscription.Builder subscription = Subscription.newBuilder();
+        if (!followed.isRoot()) {
+            return subscription.setMode(SubscriptionMode.ON_CHANGE);
+        }
+        return telemetry.interval().isZero()
+                ? subscription.setMode(SubscriptionMode.TARGET_DEFINED)
+                : subscription
+                        .setMode(SubscriptionMode.SAMPLE)
+                        .setSampleInterval(telemetry.interval().toNanos());
     }
 
     private static boolean isRepeated(@Nullable Metadata trailers) {

@@ -4,6 +4,7 @@ import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
 import dev.trimtab.connections.Backoff;
+import dev.trimtab.connections.Later;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
@@ -12,8 +13,6 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 final class GnmiConnection implements AutoCloseable {
-    /** gRPC's own back-off goes up to two minutes; a backend that is back should not wait that long. */
+    /** For the first tries. gRPC's own back-off would soon let a backend that is back wait for two minutes. */
     private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5));
 
     private final Dialer dialer;
@@ -33,6 +32,7 @@ final class GnmiConnection implements AutoCloseable {
     /** For what the backend reports; null while nobody wants to know. */
     private @Nullable ManagedChannel reports;
 
+    private int subscriptions;
     private String address = "";
     private long sessions;
     /** Tries since the last session. */
@@ -79,6 +79,7 @@ final class GnmiConnection implements AutoCloseable {
 
     private synchronized Channel reports() throws DialException {
         if (reports != null) {
+            subscriptions++;
             return reports;
         }
         ManagedChannel opened = dialer.openForReports(address);
@@ -86,8 +87,16 @@ final class GnmiConnection implements AutoCloseable {
             opened.shutdownNow(); // calls on it fail, and the next session opens one of its own
         } else {
             reports = opened;
+            subscriptions = 1;
         }
         return opened;
+    }
+
+    /** A call of {@link #report} has ended. The last one takes its connection along. */
+    synchronized void reportEnded(Channel on) {
+        if (on.equals(reports) && --subscriptions == 0) {
+            endReports();
+        }
     }
 
     /** Begins to connect and returns at once. */
@@ -173,11 +182,17 @@ final class GnmiConnection implements AutoCloseable {
             problem = reason;
             onSession.run();
         }
-        CompletableFuture.delayedExecutor(pause(), TimeUnit.MILLISECONDS).execute(this::dial);
+        Later.run(rest(), this::dial);
     }
 
-    private synchronized long pause() {
-        return RETRIES.after(tries).toMillis();
+    /** Gives the pause before the next try, and ends a channel that would go on trying meanwhile. */
+    private synchronized Duration rest() {
+        if (channel != null && session == 0) {
+            channel.shutdownNow();
+            channel = null;
+        }
+        int addresses = dialer.addresses().size();
+        return tries % addresses == 0 ? RETRIES.beforeRedial(tries) : RETRIES.after(tries);
     }
 
     private void endReports() {

@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.gnmi;
 
+import dev.trimtab.connections.Later;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,8 +17,7 @@ final class Heartbeat {
 
     /** Beats until the channel is shut down, and returns it at once. */
     static ManagedChannel on(ManagedChannel channel, Duration pause) {
-        CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> beat(channel, pause));
+        Later.run(pause, () -> beat(channel, pause));
         return channel;
     }
 

@@ -11,7 +11,6 @@ import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
-import dev.trimtab.proto.gnmi.SubscriptionMode;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.ReportListener;
@@ -37,8 +36,9 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
     private final TargetId target;
     private final DeviceValues values;
     private final Path path;
-    private final List<Path> parts;
+    private final List<Subscription> parts;
     private final ReportListener follower;
+    private final Runnable onEnd;
     private final boolean namesOrigin;
     private @Nullable Channel channel;
     private @Nullable ClientCallStreamObserver<SubscribeRequest> request;
@@ -46,16 +46,23 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
     private boolean replaced;
 
     /** @param parts what to ask for in the place of {@code path} */
-    Reports(DeviceValues values, Path path, List<Path> parts, ReportListener follower) {
-        this(values, path, parts, follower, false);
+    Reports(DeviceValues values, Path path, List<Subscription> parts, ReportListener follower, Runnable onEnd) {
+        this(values, path, parts, follower, onEnd, false);
     }
 
-    private Reports(DeviceValues values, Path path, List<Path> parts, ReportListener follower, boolean namesOrigin) {
+    private Reports(
+            DeviceValues values,
+            Path path,
+            List<Subscription> parts,
+            ReportListener follower,
+            Runnable onEnd,
+            boolean namesOrigin) {
         this.values = values;
         this.target = values.paths().target();
         this.path = path;
         this.parts = parts;
         this.follower = follower;
+        this.onEnd = onEnd;
         this.namesOrigin = namesOrigin;
     }
 
@@ -69,9 +76,7 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
         if (namesOrigin) {
             list.getPrefixBuilder().setOrigin(GnmiPrefix.NATIVE_ORIGIN);
         }
-        parts.forEach(part -> list.addSubscription(Subscription.newBuilder()
-                .setPath(paths.encode(part))
-                .setMode(path.isRoot() ? SubscriptionMode.TARGET_DEFINED : SubscriptionMode.ON_CHANGE)));
+        list.addAllSubscription(parts);
         gNMIGrpc.newStub(on)
                 .subscribe(this)
                 .onNext(SubscribeRequest.newBuilder().setSubscribe(list).build());
@@ -95,7 +100,7 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
             // Some devices find nothing where the origin is left out, though that means the same.
             replaced = true;
             requireNonNull(request).cancel("asked again with an origin", null);
-            new Reports(values, path, parts, follower, true).begin(requireNonNull(channel));
+            new Reports(values, path, parts, follower, onEnd, true).begin(requireNonNull(channel));
             return;
         }
         requireNonNull(request).request(1);
@@ -121,12 +126,14 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
                     .addKeyValue("path", path)
                     .addKeyValue("reason", status)
                     .log("the backend reports nothing more");
+            onEnd.run();
             follower.ended(FOR_GOOD.contains(status.getCode()));
         }
     }
 
     @Override
     public void onCompleted() {
+        onEnd.run();
         follower.ended(false);
     }
 }

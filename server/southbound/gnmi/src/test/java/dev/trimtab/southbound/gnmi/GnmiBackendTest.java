@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.DeviceProfile;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -17,6 +19,8 @@ import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
 import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
+import dev.trimtab.proto.gnmi.Subscription;
+import dev.trimtab.proto.gnmi.SubscriptionMode;
 import dev.trimtab.proto.gnmi.TypedValue;
 import dev.trimtab.proto.gnmi.Update;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
@@ -26,7 +30,9 @@ import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.ReportListener;
+import io.grpc.Attributes;
 import io.grpc.Server;
+import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -37,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +59,8 @@ class GnmiBackendTest {
 
     private final List<SetRequest> sets = new CopyOnWriteArrayList<>();
     private volatile boolean subscribes = true;
+    private final List<SubscribeRequest> subscriptions = new CopyOnWriteArrayList<>();
+    private final AtomicInteger connections = new AtomicInteger();
     private volatile Function<SetRequest, Status> judge = _ -> Status.OK;
     private final List<GetRequest> gets = new CopyOnWriteArrayList<>();
 
@@ -97,6 +106,7 @@ class GnmiBackendTest {
             return new StreamObserver<>() {
                 @Override
                 public void onNext(SubscribeRequest request) {
+                    subscriptions.add(request);
                     if (!subscribes) {
                         answer.onError(Status.UNIMPLEMENTED.asRuntimeException());
                         return;
@@ -130,6 +140,10 @@ class GnmiBackendTest {
     @BeforeEach
     void connect() throws IOException {
         device = device(0);
+        connect(ConnectionSettings.Telemetry.ALL);
+    }
+
+    private void connect(ConnectionSettings.Telemetry telemetry) {
         var settings = new ConnectionSettings(
                 List.of("127.0.0.1"),
                 device.getPort(),
@@ -139,7 +153,11 @@ class GnmiBackendTest {
                 false,
                 ConnectionSettings.Drift.DEFAULT,
                 ConnectionSettings.Messages.UNBOUNDED,
-                false);
+                false,
+                null,
+                DeviceProfile.STANDARD,
+                null,
+                telemetry);
         backend = new GnmiConnector(CredentialSource.NONE, 1 << 20, NoAdapters.HOST, _ -> Optional.empty())
                 .connect(new TargetId("leaf"), settings, () -> {});
         await().until(() -> backend.session() > 0);
@@ -149,6 +167,18 @@ class GnmiBackendTest {
         return NettyServerBuilder.forPort(port)
                 .maxInboundMessageSize(100_000)
                 .addService(new Device())
+                .addTransportFilter(new ServerTransportFilter() {
+                    @Override
+                    public Attributes transportReady(Attributes attributes) {
+                        connections.incrementAndGet();
+                        return attributes;
+                    }
+
+                    @Override
+                    public void transportTerminated(Attributes attributes) {
+                        connections.decrementAndGet();
+                    }
+                })
                 .build()
                 .start();
     }
@@ -259,6 +289,23 @@ class GnmiBackendTest {
         subscribes = false;
 
         assertThat(follow().end.join()).isTrue();
+        await().until(() -> connections.get() == 1);
+    }
+
+    @Test
+    void connectionNamesThePathsAndTheInterval() {
+        backend.close();
+        connect(new ConnectionSettings.Telemetry(true, List.of(new RulePattern(PORT)), Duration.ofSeconds(30)));
+
+        Listener listener = follow();
+
+        await().untilAsserted(() -> assertThat(listener.told).containsExactly(MTU));
+        assertThat(subscriptions.getLast().getSubscribe().getSubscriptionList())
+                .containsExactly(Subscription.newBuilder()
+                        .setPath(GnmiPaths.encode(PORT))
+                        .setMode(SubscriptionMode.SAMPLE)
+                        .setSampleInterval(30_000_000_000L)
+                        .build());
     }
 
     private Listener follow() {

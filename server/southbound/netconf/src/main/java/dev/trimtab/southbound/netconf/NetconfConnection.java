@@ -95,7 +95,7 @@ final class NetconfConnection implements AutoCloseable {
                 int login = dialer.loginVersion();
                 boolean isLoginRefused = connect();
                 onSession.run();
-                Thread.sleep(RETRIES.after(++failures));
+                Thread.sleep(RETRIES.beforeRedial(++failures));
                 for (int i = 0; isLoginRefused && i < LOGIN_PAUSE_SECONDS && login == dialer.loginVersion(); i++) {
                     Thread.sleep(Duration.ofSeconds(1));
                 }

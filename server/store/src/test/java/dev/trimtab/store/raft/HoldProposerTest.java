@@ -1,0 +1,58 @@
+package dev.trimtab.store.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HoldProposerTest {
+    private final List<StoreOperation> entries = new CopyOnWriteArrayList<>();
+    private final Semaphore disk = new Semaphore(0);
+
+    @ParameterizedTest
+    @CsvSource({"3, 2", "2, 50"})
+    void notesThatWaitShareAnEntryOnceAllMembersCanReadIt(int version, int expected) throws InterruptedException {
+        var proposer = new HoldProposer(log(version), RaftSettings.Bounds.DEFAULT);
+        List<Thread> callers = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            var backend = BackendId.of(new TargetId("t" + i));
+            callers.add(Thread.startVirtualThread(() -> proposer.hold(backend, Set.of(new Revision(1)))));
+            if (i == 0) {
+                await().until(() -> !entries.isEmpty());
+            }
+        }
+        await().until(() -> callers.stream().allMatch(caller -> caller.getState() == Thread.State.WAITING));
+
+        disk.release(callers.size());
+        for (Thread caller : callers) {
+            caller.join();
+        }
+
+        assertThat(entries).hasSize(expected);
+        assertThat(entries.stream().flatMap(entry -> ((StoreOperation.Hold) entry).held().keySet().stream()))
+                .hasSize(50)
+                .doesNotHaveDuplicates();
+    }
+
+    private ReplicatedLog log(int version) {
+        return (ReplicatedLog) Proxy.newProxyInstance(
+                ReplicatedLog.class.getClassLoader(), new Class<?>[] {ReplicatedLog.class}, (_, call, arguments) -> {
+                    if (call.getName().equals("version")) {
+                        return version;
+                    }
+                    entries.add(StoreOperation.decode(((StoreOperation) arguments[0]).encode()));
+                    disk.acquire();
+                    return new StoreAnswer(entries.size(), List.of(), 0);
+                });
+    }
+}

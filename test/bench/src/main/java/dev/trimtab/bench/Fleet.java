@@ -1,0 +1,137 @@
+package dev.trimtab.bench;
+
+import dev.trimtab.fixtures.server.ClusterFiles;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The process of {@link FleetDevices}, and what a plain gNMI client needs for them. */
+final class Fleet implements AutoCloseable {
+    static final int ENTRIES = 200 / Workload.FLAT.leavesPerEntry();
+    private static final int CALLS_AT_ONCE = 64;
+
+    private final int size;
+    private final Path credentials;
+    private final SslContext tls;
+    private final Processes.EchoProcess process;
+
+    /** @param writes the Sets that had values */
+    record Counts(long connections, long writes, long reads) {}
+
+    /** The seconds that a plain client needs to connect to all devices and read them, and to change a leaf of each and read it back. */
+    record Plain(double read, double change) {}
+
+    Fleet(Path folder, int size) throws IOException {
+        this.size = size;
+        ClusterFiles files = ClusterFiles.make(folder);
+        credentials = folder.resolve("credentials");
+        Files.copy(
+                files.certificate(),
+                Files.createDirectories(credentials.resolve("fleet")).resolve("ca.crt"));
+        tls = GrpcSslContexts.forClient()
+                .trustManager(files.certificate().toFile())
+                .build();
+        process = Processes.echo(
+                FleetDevices.class, files.certificate().toString(), files.key().toString());
+    }
+
+    int size() {
+        return size;
+    }
+
+    Map<String, String> serverSettings() {
+        return Map.of("credentials", credentials.toString());
+    }
+
+    /** Adds all devices to a server, and their configurations. */
+    void addTo(Client server) {
+        server.set(
+                "system",
+                "/system/targets",
+                IntStream.range(0, size)
+                        .mapToObj(i -> """
+                    {"name":"d%d","model":"flat","version":"1.0.0","label":[{"name":"fleet","value":"all"}],
+                     "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":false}}""".formatted(i, process.port()))
+                        .collect(Collectors.joining(",", "{\"target\":[", "]}")));
+        each(i -> server.addEntries("d" + i, 0, ENTRIES));
+    }
+
+    Counts counts() {
+        try {
+            process.process().getOutputStream().write('\n');
+            process.process().getOutputStream().flush();
+            long[] counts = Stream.of(process.process()
+                            .inputReader(StandardCharsets.UTF_8)
+                            .readLine()
+                            .split(" ", -1))
+                    .mapToLong(Long::parseLong)
+                    .toArray();
+            return new Counts(counts[0], counts[1], counts[2]);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the devices do not answer", e);
+        }
+    }
+
+    /** While no server is connected, or the devices would need twice the files. The first round warms up. */
+    Plain plainClient() {
+        var _ = plainRound();
+        return plainRound();
+    }
+
+    private Plain plainRound() {
+        long start = System.nanoTime();
+        List<ManagedChannel> channels = Stream.generate(
+                        () -> NettyChannelBuilder.forAddress("127.0.0.1", process.port())
+                                .sslContext(tls)
+                                .build())
+                .limit(size)
+                .toList();
+        try {
+            each(i -> gNMIGrpc.newBlockingStub(channels.get(i))
+                    .get(Client.getLeaf("d" + i, 0).toBuilder()
+                            .setPath(0, dev.trimtab.proto.gnmi.Path.getDefaultInstance())
+                            .build()));
+            double read = FleetBench.secondsSince(start);
+            return new Plain(
+                    read,
+                    FleetBench.medianSeconds(round -> each(i -> {
+                        var device = gNMIGrpc.newBlockingStub(channels.get(i));
+                        device.set(Client.update("d" + i, Client.leaf(0), "\"plain " + round + '"')
+                                .build());
+                        device.get(Client.getLeaf("d" + i, 0));
+                    })));
+        } finally {
+            channels.forEach(ManagedChannel::shutdownNow);
+        }
+    }
+
+    private void each(IntConsumer call) {
+        try (var threads =
+                Executors.newFixedThreadPool(CALLS_AT_ONCE, Thread.ofVirtual().factory())) {
+            IntStream.range(0, size)
+                    .mapToObj(i -> CompletableFuture.runAsync(() -> call.accept(i), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}

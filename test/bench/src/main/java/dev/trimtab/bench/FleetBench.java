@@ -1,0 +1,222 @@
+package dev.trimtab.bench;
+
+import dev.trimtab.fixtures.server.LocalCluster;
+import dev.trimtab.fixtures.server.ServerProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * What many devices cost, each with TLS, 200 leaves and no telemetry: on one server, and when a cluster loses its leader.
+ *
+ * <p>The property {@code bench.devices} says how many, 10,000 if it is not set. A tenth of them comes first, to show how each figure grows.
+ */
+final class FleetBench {
+    private static final int DEVICES = Integer.getInteger("bench.devices", 10_000);
+    private static final int GROWTH_MAX = 12;
+    private static final int ROUNDS = 5;
+    private static final int NODES = 3;
+    /** Two heartbeats of each connection. */
+    private static final Duration IDLE = Duration.ofSeconds(50);
+
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Pattern IN_SYNC = Pattern.compile("in-sync");
+
+    private final Path folder;
+
+    FleetBench(Path folder) {
+        this.folder = folder;
+    }
+
+    void run(Predicate<String> isAsked, Consumer<Row> show) {
+        List<Row> few = measure(DEVICES / 10, isAsked);
+        few.forEach(show);
+        List<Row> many = measure(DEVICES, isAsked);
+        many.forEach(show);
+        for (int i = 0; i < many.size(); i++) {
+            Row row = many.get(i);
+            double growth = row.value() / few.get(i).value();
+            if (row.value() > 0) {
+                show.accept(new Row(
+                        row.name() + ".growth",
+                        row.workload(),
+                        growth,
+                        "times",
+                        null,
+                        few.get(i).workload(),
+                        growth,
+                        "at most " + GROWTH_MAX,
+                        growth <= GROWTH_MAX));
+            }
+        }
+    }
+
+    private List<Row> measure(int size, Predicate<String> isAsked) {
+        Path place = folder.resolve("fleet-" + size);
+        List<Row> rows = new ArrayList<>();
+        try (var fleet = new Fleet(place, size)) {
+            if (isAsked.test("fleet.server.")) {
+                rows.addAll(server(fleet, place.resolve("server")));
+            }
+            if (isAsked.test("fleet.fail-over.")) {
+                rows.addAll(failOver(fleet, place.resolve("cluster")));
+            }
+            return rows;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Row> server(Fleet fleet, Path place) {
+        List<Row> rows = new ArrayList<>();
+        double change;
+        try (ServerProcess server = Processes.server(place, fleet.serverSettings());
+                var client = new Client(server);
+                var rest = new AdminClient(server)) {
+            fill(fleet, server);
+            change = medianSeconds(round -> client.setLeafOfAll(fleet.size(), "round " + round));
+            rows.add(row(
+                    "fleet.server.connections",
+                    fleet,
+                    (double) fleet.counts().connections(),
+                    "",
+                    "one each",
+                    fleet.size(),
+                    1));
+            rows.add(row("fleet.server.heap", fleet, server.heapBytes() / 1e6, "MB", "1.2 GB", 1200, 1));
+            rows.add(row("fleet.server.idle", fleet, idlePercent(server), "% core", "15 %", 15, 1));
+        }
+        rows.add(row(
+                "fleet.server.change",
+                fleet,
+                change,
+                "s",
+                "a plain client",
+                fleet.plainClient().change(),
+                2));
+        return rows;
+    }
+
+    private static double idlePercent(ServerProcess server) {
+        Duration before = server.processorTime();
+        long start = System.nanoTime();
+        await(() -> secondsSince(start) >= IDLE.toSeconds());
+        return server.processorTime().minus(before).toMillis() / 10.0 / secondsSince(start);
+    }
+
+    /** Both times are from the kill. */
+    private static List<Row> failOver(Fleet fleet, Path place) throws IOException {
+        double writes;
+        double inSync;
+        long resent;
+        try (var cluster = new LocalCluster(place, NODES, launcher(fleet))) {
+            int leader = cluster.create().awaitReady();
+            fill(fleet, cluster.process(leader));
+            ServerProcess follower = cluster.process(leader % NODES + 1);
+            try (var client = new Client(follower);
+                    var rest = new AdminClient(follower)) {
+                client.addTarget(ClusterBench.TARGET, 1);
+                cluster.awaitReady();
+                Fleet.Counts before = fleet.counts();
+                long killed = System.nanoTime();
+                cluster.process(leader).kill();
+                ClusterBench.setWithRetries(client, "after");
+                writes = secondsSince(killed);
+                await(() -> fleet.counts().reads() >= before.reads() + fleet.size() && isInSync(fleet, rest));
+                inSync = secondsSince(killed);
+                resent = fleet.counts().writes() - before.writes();
+            }
+        }
+        return List.of(
+                row("fleet.fail-over.writes", fleet, writes, "s", "2 s", 2, 1),
+                row(
+                        "fleet.fail-over.in-sync",
+                        fleet,
+                        inSync,
+                        "s",
+                        "a plain client",
+                        fleet.plainClient().read(),
+                        2),
+                row("fleet.fail-over.resent", fleet, (double) resent, "Sets", "one each", fleet.size(), 0));
+    }
+
+    private static LocalCluster.Launcher launcher(Fleet fleet) {
+        return new LocalCluster.Launcher() {
+            @Override
+            public List<String> command(int node) {
+                return Processes.serverCommand();
+            }
+
+            @Override
+            public Map<String, String> settings() {
+                return fleet.serverSettings();
+            }
+        };
+    }
+
+    private static void fill(Fleet fleet, ServerProcess server) {
+        try (var client = new Client(server);
+                var rest = new AdminClient(server)) {
+            fleet.addTo(client);
+            client.setLeafOfAll(fleet.size(), "first");
+            await(() -> isInSync(fleet, rest));
+        }
+    }
+
+    private static boolean isInSync(Fleet fleet, AdminClient rest) {
+        String states = rest.send("GET", "/api/v1/targets/system/data?path=/system/targets&content=state", "");
+        return IN_SYNC.matcher(states).results().count() == fleet.size();
+    }
+
+    private static Row row(
+            String name, Fleet fleet, double value, String unit, String baseline, double against, int ratioMax) {
+        double ratio = value / against;
+        return new Row(
+                name,
+                fleet.size() + " devices",
+                value,
+                unit,
+                null,
+                baseline,
+                ratio,
+                "at most " + ratioMax,
+                ratio <= ratioMax);
+    }
+
+    static double medianSeconds(IntConsumer work) {
+        return IntStream.range(0, ROUNDS)
+                .mapToDouble(round -> {
+                    long start = System.nanoTime();
+                    work.accept(round);
+                    return secondsSince(start);
+                })
+                .sorted()
+                .toArray()[ROUNDS / 2];
+    }
+
+    static double secondsSince(long start) {
+        return (System.nanoTime() - start) / 1e9;
+    }
+
+    private static void await(BooleanSupplier isDone) {
+        long start = System.nanoTime();
+        while (!isDone.getAsBoolean()) {
+            if (secondsSince(start) > PATIENCE.toSeconds()) {
+                throw new IllegalStateException(
+                        "the devices are not in sync after " + PATIENCE.toMinutes() + " minutes");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package dev.trimtab.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.ByteString;
+import dev.trimtab.codec.GnmiPaths;
+import dev.trimtab.model.Path;
+import dev.trimtab.proto.gnmi.GetRequest;
+import dev.trimtab.proto.gnmi.GetResponse;
+import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.SetResponse;
+import dev.trimtab.proto.gnmi.Update;
+import dev.trimtab.proto.gnmi.gNMIGrpc;
+import io.grpc.Attributes;
+import io.grpc.Server;
+import io.grpc.ServerTransportFilter;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.stub.StreamObserver;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+/** Any number of gNMI devices with the list of the model {@code flat}, behind one port with TLS. The target in the prefix says which is meant. */
+public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Map<String, Map<Integer, String>> devices = new ConcurrentHashMap<>();
+    private final AtomicLong connections = new AtomicLong();
+    private final AtomicLong writes = new AtomicLong();
+    private final AtomicLong reads = new AtomicLong();
+
+    private FleetDevices() {}
+
+    /** Takes the files of a certificate and its key. Answers each line of its input with the open connections, the Sets with values, and the Gets. */
+    public static void main(String[] args) throws IOException {
+        var fleet = new FleetDevices();
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .useTransportSecurity(new File(args[0]), new File(args[1]))
+                .withOption(ChannelOption.SO_BACKLOG, 4096)
+                .directExecutor()
+                .addService(fleet)
+                .addTransportFilter(fleet.new Counter())
+                .build()
+                .start();
+        System.out.println("echo at " + server.getPort());
+        var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        while (input.readLine() != null) {
+            System.out.println(fleet.connections + " " + fleet.writes + " " + fleet.reads);
+        }
+        server.shutdownNow();
+    }
+
+    private final class Counter extends ServerTransportFilter {
+        private static final Attributes.Key<Boolean> COUNTED = Attributes.Key.create("counted");
+
+        @Override
+        public Attributes transportReady(Attributes attributes) {
+            connections.incrementAndGet();
+            return attributes.toBuilder().set(COUNTED, true).build();
+        }
+
+        @Override
+        public void transportTerminated(@org.jspecify.annotations.Nullable Attributes attributes) {
+            if (attributes != null && attributes.get(COUNTED) != null) {
+                connections.decrementAndGet();
+            }
+        }
+    }
+
+    /** Takes updates of the root, and of a leaf {@code b}. */
+    @Override
+    public void set(SetRequest request, StreamObserver<SetResponse> answer) {
+        Map<Integer, String> entries = entries(request.getPrefix().getTarget());
+        for (Update update : request.getUpdateList()) {
+            Path path = GnmiPaths.decode(request.getPrefix(), update.getPath());
+            JsonNode value = json(update);
+            if (path.elements().size() == 2) {
+                entries.put(key(path), value.asText());
+            } else {
+                value.findParents("a")
+                        .forEach(entry -> entries.put(
+                                entry.path("a").asInt(), entry.path("b").asText()));
+            }
+        }
+        writes.addAndGet(Math.min(1, request.getUpdateCount()));
+        answer.onNext(SetResponse.getDefaultInstance());
+        answer.onCompleted();
+    }
+
+    @Override
+    public void get(GetRequest request, StreamObserver<GetResponse> answer) {
+        Map<Integer, String> entries = entries(request.getPrefix().getTarget());
+        var response = GetResponse.newBuilder();
+        for (var asked : request.getPathList()) {
+            Path path = GnmiPaths.decode(request.getPrefix(), asked);
+            String json = path.isRoot()
+                    ? entries.entrySet().stream()
+                            .map(entry -> "{\"a\":" + entry.getKey() + ",\"b\":\"" + entry.getValue() + "\"}")
+                            .collect(Collectors.joining(",", "{\"flat:y\":[", "]}"))
+                    : '"' + entries.getOrDefault(key(path), "") + '"';
+            response.addNotificationBuilder()
+                    .addUpdateBuilder()
+                    .setPath(asked)
+                    .getValBuilder()
+                    .setJsonIetfVal(ByteString.copyFromUtf8(json));
+        }
+        reads.incrementAndGet();
+        answer.onNext(response.build());
+        answer.onCompleted();
+    }
+
+    private Map<Integer, String> entries(String device) {
+        return devices.computeIfAbsent(device, _ -> new ConcurrentSkipListMap<>());
+    }
+
+    private static int key(Path leaf) {
+        return Integer.parseInt(leaf.elements().getFirst().keys().getOrDefault("a", ""));
+    }
+
+    private static JsonNode json(Update update) {
+        try {
+            return JSON.readTree(update.getVal().getJsonIetfVal().toByteArray());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
