@@ -27,8 +27,8 @@ final class FleetBench {
     private static final int GROWTH_MAX = 12;
     private static final int ROUNDS = 5;
     private static final int NODES = 3;
-    /** Two heartbeats of each connection. */
-    private static final Duration IDLE = Duration.ofSeconds(50);
+    /** One heartbeat of each connection. */
+    private static final Duration IDLE = Duration.ofSeconds(25);
 
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Pattern IN_SYNC = Pattern.compile("in-sync");
