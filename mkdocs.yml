@@ -44,6 +44,7 @@ nav:
       - how-to/change-many-objects.md
       - how-to/confirm-a-change.md
       - how-to/connect-a-device.md
+      - how-to/operate-many-devices.md
       - netconf.md
       - sim-cards.md
       - how-to/onboard-devices.md

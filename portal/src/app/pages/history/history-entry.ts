@@ -44,7 +44,10 @@ export class HistoryEntry {
 
   protected readonly isOpen = signal(false);
   private readonly targets = computed(() => this.transaction().targets.map(({ target }) => target));
-  protected readonly where = computed(() => this.targets().map(nameOf).join(', '));
+  protected readonly where = computed(() => {
+    const names = this.targets().map(nameOf);
+    return names.length > 5 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
+  });
   protected readonly mayUndo = mayUndo(this.targets);
   /** Of the chosen target, after this change. */
   protected readonly revision = computed(() => this.transaction().targets.find(({ target }) => target === this.target())?.revision);

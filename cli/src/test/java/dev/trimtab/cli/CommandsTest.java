@@ -369,6 +369,24 @@ class CommandsTest {
     }
 
     @Test
+    void changeBySelectorIsOneOperationWhosePreviewIsGrouped() {
+        String transactions = "POST /api/v1/transactions?dry-run=true";
+        server.answer(transactions, 200, """
+    {"changed": true, "targets": [], "groups": [
+      {"edit": {"path": "/port[name=*]/mtu", "before": 1500}, "count": 8, "targets": ["a", "b"]}]}\
+    """);
+
+        CommandRun run = place.run("delete", "-l", "region=north", "/port[name=*]/mtu", "--dry-run");
+
+        assertThat(run).isEqualTo(new CommandRun(0, "8 times in a, b\n- /port[name=*]/mtu = 1500\n", ""));
+        assertThat(server.received(transactions).body())
+                .isEqualTo(
+                        "{\"operations\":[{\"operation\":\"delete\",\"selector\":\"region=north\",\"path\":\"/port[name=*]/mtu\"}]}");
+        assertThat(place.run("delete", "-l", "region", "-t", "a", "/port").err())
+                .contains("exclude each other");
+    }
+
+    @Test
     void targetsShowWhatTheServerObservesWhereTheCallerMaySeeIt() {
         server.answer("GET /api/v1/targets", 200, """
             {"targets": [

@@ -6,6 +6,7 @@ import dev.trimtab.cli.common.TargetFilter;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.ShowVerb;
+import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
@@ -70,7 +71,7 @@ public final class PendingCommands {
     private static List<String> table(List<ApiPendingCommitDto> commits) {
         var table = new Table("id", "transaction", "by", "undone at", "locks", "problem");
         for (ApiPendingCommitDto commit : commits) {
-            Object locks = commit.locksOr(true) ? commit.targets() : "nothing";
+            Object locks = commit.locksOr(true) ? ChangeText.names(commit.targets()) : "nothing";
             table.row(
                     commit.id(), commit.transaction(), commit.principal(), commit.deadline(), locks, commit.problem());
         }

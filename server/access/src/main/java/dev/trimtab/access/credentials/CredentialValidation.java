@@ -44,7 +44,8 @@ public record CredentialValidation(Path folders, Authorizer authorizer) implemen
         var before = new CredentialList(model, write.system());
         var after = new CredentialList(model, write.systemAfter());
         // If a write of the same files passed where others are refused, it would confirm a guess.
-        var written = Set.copyOf(UnreadableWrites.of(authorizer, write.command(), TargetId.SYSTEM, model));
+        var written =
+                Set.copyOf(UnreadableWrites.of(authorizer, write.candidate().pending(), TargetId.SYSTEM, model));
         List<Violation> violations = new ArrayList<>();
         for (String name : after.names()) {
             after.text(name)

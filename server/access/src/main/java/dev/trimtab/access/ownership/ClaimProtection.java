@@ -50,7 +50,7 @@ record ClaimProtection(ClaimIndex claims, Authorizer authorizer) {
         Optional<ClaimChanges> rendered = part.flatMap(ClaimChanges::of);
         List<Claim> overwritten = rendered.map(ClaimChanges::overwritten).orElse(List.of());
         List<Path> guesses = write.model(target)
-                .map(model -> UnreadableWrites.of(authorizer, write.command(), target, model))
+                .map(model -> UnreadableWrites.of(authorizer, write.candidate().pending(), target, model))
                 .orElse(List.of());
         if (overwritten.isEmpty() && guesses.isEmpty()) {
             return Stream.empty();

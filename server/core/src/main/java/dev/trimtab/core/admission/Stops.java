@@ -25,7 +25,7 @@ record Stops(Authorizer authorizer, List<StopValue> values) {
                 && command.operations().stream().map(Operation::target).allMatch(TargetId.SYSTEM::equals)
                 && UnreadableWrites.of(
                                 authorizer,
-                                command,
+                                candidate.pending(),
                                 TargetId.SYSTEM,
                                 system.tree().served().model())
                         .isEmpty();

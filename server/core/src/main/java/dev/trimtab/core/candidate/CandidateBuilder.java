@@ -72,7 +72,7 @@ public final class CandidateBuilder {
         this.systemBase = trees.require(TargetId.SYSTEM).baseSnapshot();
         this.models = catalogs.changes(pending.answers(), violations);
         this.targets = new CatalogChanges(catalogs, models, trees, pending.answers(), violations);
-        this.partBuilder = new PartBuilder(pending.command(), targets, catalogs.authorizer(), memory);
+        this.partBuilder = new PartBuilder(pending, targets, catalogs.authorizer(), memory);
         this.links = new LinkCheck(
                 trees,
                 targets,

@@ -1,9 +1,7 @@
 package dev.trimtab.core.candidate;
 
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Migrated;
-import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -24,14 +22,14 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
 
 /** Makes the parts of one candidate from validated trees, and charges their memory. */
 final class PartBuilder {
-    private final Command command;
+    private final PendingCommand pending;
     private final CatalogChanges targets;
     private final Authorizer authorizer;
     private final WorkingMemory memory;
     private long removedBytes;
 
-    PartBuilder(Command command, CatalogChanges targets, Authorizer authorizer, WorkingMemory memory) {
-        this.command = command;
+    PartBuilder(PendingCommand pending, CatalogChanges targets, Authorizer authorizer, WorkingMemory memory) {
+        this.pending = pending;
         this.targets = targets;
         this.authorizer = authorizer;
         this.memory = memory;
@@ -82,7 +80,7 @@ final class PartBuilder {
                 indexes,
                 edits.get(),
                 targets.migrating(tree.target()).map(begun -> migrated(begun, tree, tip)),
-                command.dryRun() ? 0 : TreeFootprint.heapBytes(tip),
+                pending.command().dryRun() ? 0 : TreeFootprint.heapBytes(tip),
                 growth,
                 Optional.empty());
     }
@@ -99,16 +97,13 @@ final class PartBuilder {
     private Migrated migrated(CatalogChanges.Migrating begun, WorkingTree tree, DataTreeCandidateTip tip) {
         LoadedModel model = tree.served().model();
 
-        List<Operation> own = command.operations().stream()
-                .filter(one -> one.target().equals(tree.target()))
-                .toList();
-        if (own.isEmpty()) {
+        if (pending.operations(tree.target()).isEmpty()) {
             return begun.migrated();
         }
         NormalizedNode after =
                 Objects.requireNonNullElse(tip.getRootNode().dataAfter(), CatalogChanges.emptyRoot(tree.served()));
         return begun.root().isEmpty()
-                        || !UnreadableWrites.of(authorizer, command, tree.target(), model)
+                        || !UnreadableWrites.of(authorizer, pending, tree.target(), model)
                                 .isEmpty()
                 ? begun.migrated().with(List.of(), true)
                 : begun.migrated().with(TreeEdits.edits(model, begun.root(), after), false);

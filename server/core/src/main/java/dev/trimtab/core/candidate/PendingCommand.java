@@ -1,7 +1,11 @@
 package dev.trimtab.core.candidate;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multimaps;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -14,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * A command that waits for the committer.
@@ -39,7 +44,8 @@ public record PendingCommand(
         AtomicReference<Map<TargetId, Candidate.Part>> parts,
         Set<TargetId> dependencies,
         WorkingMemory memory,
-        long queuedAt) {
+        long queuedAt,
+        Supplier<ListMultimap<TargetId, Operation>> byTarget) {
     /** A command that has not been built yet; called on the thread of its request. */
     public PendingCommand(
             Command command,
@@ -60,7 +66,8 @@ public record PendingCommand(
                 new AtomicReference<>(Map.of()),
                 ConcurrentHashMap.newKeySet(),
                 WorkingMemory.OF_REQUEST.orElse(WorkingMemory.OF_SERVER),
-                System.nanoTime());
+                System.nanoTime(),
+                Suppliers.memoize(() -> Multimaps.index(command.operations(), Operation::target)));
     }
 
     /** A command whose stages nobody looks at. */
@@ -97,5 +104,10 @@ public record PendingCommand(
                 && command.principal()
                         .subject()
                         .equals(other.command.principal().subject());
+    }
+
+    /** Its operations on one target, in their order. */
+    List<Operation> operations(TargetId target) {
+        return byTarget.get().get(target);
     }
 }

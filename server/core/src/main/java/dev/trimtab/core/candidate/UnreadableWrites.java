@@ -24,15 +24,16 @@ public final class UnreadableWrites {
     private UnreadableWrites() {}
 
     /** The places of a target at which a valid command writes a value that its principal cannot compare. */
-    public static List<Path> of(Authorizer authorizer, Command command, TargetId target, LoadedModel model) {
+    public static List<Path> of(Authorizer authorizer, PendingCommand pending, TargetId target, LoadedModel model) {
+        Command command = pending.command();
         PolicyDecision reader = authorizer.decide(command.principal(), Action.READ, target);
         Visibility visibility = authorizer
                 .visibility(reader, command.principal(), target, model.root())
                 .withWriteOnly();
         List<Path> unreadable = new ArrayList<>();
-        for (Operation operation : command.operations()) {
+        for (Operation operation : pending.operations(target)) {
             Value value = operation.value();
-            if (value == null || !operation.target().equals(target) || visibility.equals(Visibility.ALL)) {
+            if (value == null || visibility.equals(Visibility.ALL)) {
                 continue;
             }
             Instance at = PathResolver.resolve(model, operation.path());

@@ -1,5 +1,6 @@
 package dev.trimtab.core.commit;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.command.Command;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Locks the targets of a slow command. Commands for those targets wait in their order; commands for other targets go on.
@@ -31,10 +33,10 @@ final class TargetLocks {
         if (locked.isEmpty()) {
             return _ -> true;
         }
-        Set<TargetId> ahead = new HashSet<>(locked);
+        Set<TargetId> ahead = new HashSet<>();
         return pending -> {
             Set<TargetId> wanted = wanted(pending);
-            boolean isFree = Collections.disjoint(ahead, wanted);
+            boolean isFree = areFree(wanted) && Collections.disjoint(ahead, wanted);
             if (!isFree) {
                 ahead.addAll(wanted);
             }
@@ -46,10 +48,11 @@ final class TargetLocks {
     Set<TargetId> wanted(PendingCommand pending) {
         Command command = pending.command();
         Set<TargetId> wanted = new HashSet<>(command.dryRun() ? Set.of() : pending.dependencies());
+        Supplier<Set<TargetId>> known = Suppliers.memoize(trees::configurable);
         for (Operation operation : command.dryRun() ? List.<Operation>of() : command.operations()) {
             wanted.add(operation.target());
             if (operation.target().equals(TargetId.SYSTEM)) {
-                wanted.addAll(TargetCatalog.named(operation.path(), trees.configurable()));
+                wanted.addAll(TargetCatalog.named(operation.path(), known.get()));
             }
         }
         return wanted;

@@ -15,14 +15,15 @@ import dev.trimtab.engine.tree.TreeFootprint;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -45,6 +46,10 @@ import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedExcepti
  */
 public final class Targets {
     private final Map<TargetId, TargetView> views = new ConcurrentHashMap<>();
+
+    /** The keys of {@code views} in their order, since {@link #all} is called several times a second. */
+    private final Set<TargetId> names = new ConcurrentSkipListSet<>();
+
     private final Map<TargetId, TargetSettings> settings = new ConcurrentHashMap<>();
     private final Map<TargetId, DataTree> operational = new HashMap<>();
     private final Map<TargetId, Map<String, Report>> reports = new ConcurrentHashMap<>();
@@ -172,9 +177,10 @@ public final class Targets {
 
     /** In the order of their names; {@code system} is one of them, those that are {@link #loading} are not. */
     public List<TargetView> all() {
-        return views.values().stream()
-                .filter(view -> !loading.contains(view.snapshot().target()))
-                .sorted(Comparator.comparing(view -> view.snapshot().target()))
+        return names.stream()
+                .filter(target -> !loading.contains(target))
+                .map(views::get)
+                .filter(Objects::nonNull)
                 .toList();
     }
 
@@ -204,6 +210,9 @@ public final class Targets {
         followers.forEach(follower -> follower.accept(snapshot));
         synchronized (writers) {
             TargetView before = views.get(snapshot.target());
+            if (before == null) {
+                names.add(snapshot.target());
+            }
             if (before == null || !before.model().equals(snapshot.model())) {
                 operational.remove(snapshot.target());
             }
@@ -331,6 +340,7 @@ public final class Targets {
         synchronized (writers) {
             bytes.addAndGet(-bytes(views.remove(target)));
             operational.remove(target);
+            names.remove(target);
         }
         letGo(target);
     }

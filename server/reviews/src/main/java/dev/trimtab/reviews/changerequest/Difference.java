@@ -51,7 +51,8 @@ public record Difference(
         SortedMap<TargetId, List<Path>> guesses = new TreeMap<>();
         for (TargetId target : write.named()) {
             write.model(target)
-                    .map(model -> UnreadableWrites.of(authorizer, write.command(), target, model))
+                    .map(model ->
+                            UnreadableWrites.of(authorizer, write.candidate().pending(), target, model))
                     .filter(paths -> !paths.isEmpty())
                     .ifPresent(paths -> guesses.put(target, paths));
         }

@@ -1,5 +1,6 @@
 package dev.trimtab.core.target.catalog;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.AdapterAccess;
@@ -109,9 +110,11 @@ public final class TargetCatalog {
         String target = elements.size() < list.size()
                 ? null
                 : elements.get(list.size() - 1).keys().get("name");
-        return target == null
-                ? known
-                : known.stream().filter(one -> one.value().equals(target)).collect(Collectors.toUnmodifiableSet());
+        try {
+            return target == null ? known : Sets.intersection(Set.of(new TargetId(target)), known);
+        } catch (IllegalArgumentException _) {
+            return Set.of(); // no target can have this name
+        }
     }
 
     /** One target's settings; empty where it has no entry, or, in a draft, one that does not name its model yet. */

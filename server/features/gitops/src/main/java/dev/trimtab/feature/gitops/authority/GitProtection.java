@@ -182,7 +182,8 @@ public final class GitProtection {
         if (model == null) {
             return List.of();
         }
-        List<Path> places = new ArrayList<>(UnreadableWrites.of(authorizer, write.command(), target, model));
+        List<Path> places = new ArrayList<>(
+                UnreadableWrites.of(authorizer, write.candidate().pending(), target, model));
         Candidate.Part part = write.parts().get(target);
         if (part == null) {
             return places;
