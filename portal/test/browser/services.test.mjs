@@ -1,6 +1,7 @@
 // The catalogue, for somebody who has rights on one enterprise only.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, afterEach, before, it } from 'node:test';
 import { load } from 'js-yaml';
@@ -31,11 +32,12 @@ async function offer() {
   }
 }
 
-async function asOperator() {
-  const user = { name: 'olga', groups: ['operator@acme', 'operator@acme-camera-network'] };
-  const { password } = await portal.request('POST', '/api/v1/users', user);
+async function asOperator(name = 'olga', groups = ['operator@acme', 'operator@acme-camera-network']) {
+  const { password } = await portal.request('POST', '/api/v1/users', { name, groups });
   const context = await portal.newContext();
-  await context.request.post(`${portal.url}/api/v1/login?cookie=true`, { headers: { Authorization: `Basic ${btoa(`olga:${password}`)}` } });
+  await context.request.post(`${portal.url}/api/v1/login?cookie=true`, {
+    headers: { Authorization: `Basic ${btoa(`${name}:${password}`)}` },
+  });
   return portal.show('services', context);
 }
 
@@ -121,8 +123,10 @@ it('orders an instance with nested lists, whose devices and ports are picked', a
   await page.getByText('does not fit').waitFor();
   assert.equal(await page.getByText(/line \d/).count(), 0);
   await look(portal, page, 'services nested');
+  assert.equal(await page.getByText('Action: Permit').count(), 2);
   await page.getByLabel('MTU').fill('1400');
   await page.getByRole('button', { name: 'Review changes' }).click();
+  await page.getByText('Rule first, Action').waitFor();
   await commit(page);
   assert.deepEqual((await portal.request('GET', '/api/v1/targets/r2/data')).port[0].vlan, [{ id: 10, mtu: 1400 }]);
 
@@ -135,7 +139,36 @@ it('orders an instance with nested lists, whose devices and ports are picked', a
   await commit(page);
   const { endpoint, rule } = await stored();
   assert.equal(endpoint, undefined);
-  assert.deepEqual(rule, [{ name: 'first' }, { name: 'middle' }, { name: 'last' }]);
+  assert.equal(rule.map(({ name }) => name).join(), 'first,middle,last');
+});
+
+it('adds a new version with its migration.yaml', async () => {
+  const folder = join(mkdtempSync(join(tmpdir(), 'trimtab-service')), 'vpn');
+  const old = name => readFileSync(join(home, 'portal/test/browser/vpn', name), 'utf8');
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'vpn.yang'), old('vpn.yang').replace('leaf mtu', 'leaf size'));
+  writeFileSync(
+    join(folder, 'template.yaml'),
+    old('template.yaml')
+      .replace(/^version: .*/m, 'version: 2.0.0')
+      .replace(/mtu}/, 'size}'),
+  );
+  writeFileSync(join(folder, 'migration.yaml'), '- {from-version: 1.0.0, from: /vpn/mtu, to: /vpn/size}');
+  const page = await portal.signedIn('services');
+  await page.getByRole('link', { name: 'Add service' }).click();
+  await page.getByLabel('Folder').setInputFiles(folder);
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await commit(page);
+  rmSync(join(folder, '..'), { recursive: true });
+  assert.equal((await portal.request('GET', '/api/v1/targets/globex-vpn/data?content=config')).vpn[0].size, 1400);
+});
+
+it('says why somebody without rights on the routers has nothing to pick', async () => {
+  const page = await asOperator('greg', ['operator@globex']);
+  await page.getByRole('button', { name: 'Order VPN' }).click();
+  await page.getByRole('button', { name: 'Add endpoint' }).click();
+  await page.getByRole('dialog').getByRole('combobox', { name: 'Router' }).click();
+  await page.getByText('ask an administrator for a role').waitFor();
 });
 
 it('orders, edits, suspends, resumes and deletes an instance', async () => {

@@ -9,6 +9,7 @@ export type Service = AnswerOf<'/api/v1/services', 'get'>['services'][number];
 /** A target that holds the instances of one enterprise. */
 export type Offer = Service['offers'][number];
 type Instances = AnswerOf<typeof INSTANCES, 'get'>;
+export type Choices = AnswerOf<'/api/v1/services/{name}/choices', 'post'>;
 export type Instance = Instances['instances'][number];
 
 /** The catalogue, and the status of instances. The instances themselves are ordinary configuration. */
@@ -27,9 +28,9 @@ export class Services {
   }
 
   /** The values that a leaf of an instance can have, with those that the instance has so far. */
-  async choices(name: string, target: string, leaf: string, given: Record<string, string>, text: string): Promise<{ value: string }[]> {
+  async choices(name: string, target: string, leaf: string, given: Record<string, string>, text: string): Promise<Choices> {
     const body = { target, leaf, text, given: Object.entries(given).map(([other, value]) => ({ leaf: other, value })) };
-    return (await this.http.post(url('/api/v1/services/{name}/choices', { name }), body)).values.map(value => ({ value }));
+    return this.http.post(url('/api/v1/services/{name}/choices', { name }), body);
   }
 
   instances(name: string, query: QueryOf<typeof INSTANCES, 'get'>, signal?: AbortSignal): Promise<Instances> {

@@ -33,6 +33,7 @@ import { Hint } from '../model/schema';
         <mat-option [value]="source"><span class="new"><tt-icon name="plus" />New {{ source.name }}</span></mat-option>
       }
     </mat-autocomplete>
+    @if (hint()?.note?.(); as note) { <p class="soft small" role="status">{{ note }}</p> }
     @if (attempt.failure(); as error) { <tt-problem [error]="error" /> }
   `,
   styles: `

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import type { Preview } from './api-types';
+import { withDefaults } from './defaults';
 import { linesOf } from './lines';
 import { plural } from './names';
 import { referrer } from './objects';
@@ -35,3 +36,15 @@ it('names the group of a member', () => {
 });
 
 it('knows the plural of shelf', () => assert.equal(plural('shelf'), 'Shelves'));
+
+it('shows the defaults that surely apply to an order', () => {
+  const action = { default: 'permit' };
+  const rule = { items: { properties: { name: {}, action, log: { default: true, 'x-yang-when': [{ expression: 'a' }] } } } };
+  const list = { properties: { rule, service: { 'x-yang-kind': 'container' as const, properties: { adopt: { default: false } } } } };
+  assert.deepEqual(withDefaults({ rule: [{ name: 'a' }, { name: 'b', action: 'deny' }] }, list), {
+    rule: [
+      { name: 'a', action: 'permit' },
+      { name: 'b', action: 'deny' },
+    ],
+  });
+});

@@ -65,6 +65,8 @@ export interface Hint {
   pick?: 'offered' | 'target' | 'model' | 'version' | 'adapter' | 'role' | 'user' | 'group' | 'credentials' | 'supplied' | PathKind;
   /** For `supplied`, which only pages set: the values with a text in them. */
   values?: (text: string) => Promise<{ value: string }[]>;
+  /** For `supplied`: why there are none. */
+  note?: () => string | undefined;
   'pick-of'?: string;
   'units-of'?: string;
   'credential-file'?: string[];
@@ -140,7 +142,7 @@ export function keysOf(list: Schema): string[] {
 
 /** The members of a container, or of an entry of a list. */
 export function members(schema: Schema): [string, Schema][] {
-  const all = Object.entries((schema.items?.properties ?? schema.properties) ?? {});
+  const all = Object.entries(schema.items?.properties ?? schema.properties ?? {});
   const first = schema['x-hint']?.first ?? [];
   const rank = (name: string) => (first.includes(name) ? first.indexOf(name) : first.length);
   return first.length ? all.sort(([a], [b]) => rank(a) - rank(b)) : all;

@@ -1,9 +1,10 @@
 import { Component, computed, inject, input, linkedSignal, output, resource, signal } from '@angular/core';
 import { Edit } from '../api/change-sets';
 import { Schemas } from '../api/schemas';
-import { Targets } from '../api/targets';
+import { SYSTEM, Targets } from '../api/targets';
+import { isOfInstances, withDefaults } from '../model/defaults';
 import { named } from '../model/objects';
-import { objectAround, parsePath, schemaPath } from '../model/path';
+import { isEntry, objectAround, parsePath, schemaPath } from '../model/path';
 import { EDIT_KINDS, groupsOf, kindOf, Row, RowGroup, textOf } from '../model/review';
 import { Schema } from '../model/schema';
 import { Icon } from './icon';
@@ -35,10 +36,16 @@ export class EditsTable {
   readonly undo = output<Edit>();
 
   protected readonly known = resource({ params: () => this.edits(), loader: ({ params }) => this.read(params) });
+  /** The kinds of the objects that are, or are in, instances of services. */
+  private readonly ordered = resource({ params: () => this.edits(), loader: ({ params }) => this.findOrdered(params) });
   /** The same in words. */
   readonly rows = computed<Row[]>(() => {
     const known = this.known.hasValue() ? this.known.value() : undefined;
-    return this.edits().map(edit => ({ edit, objectSchema: known?.get(kind(edit)), ...named(edit.target, parsePath(edit.path), known?.get(kind(edit))) }));
+    return this.edits().map(edit => ({
+      edit,
+      objectSchema: known?.get(kind(edit)),
+      ...named(edit.target, parsePath(edit.path), known?.get(kind(edit))),
+    }));
   });
 
   protected readonly isLong = computed(() => this.edits().length > PLAIN_MAX);
@@ -50,11 +57,18 @@ export class EditsTable {
   protected readonly matching = computed(() => {
     if (!this.isFiltered()) return this.rows();
     const words = this.text().toLowerCase().split(/\s+/);
-    return this.rows().filter((row, index) => (!this.kind() || kindOf(row) === this.kind()) && words.every(word => this.texts()[index].includes(word)));
+    return this.rows().filter(
+      (row, index) => (!this.kind() || kindOf(row) === this.kind()) && words.every(word => this.texts()[index].includes(word)),
+    );
   });
-  protected readonly groups = computed<RowGroup[]>(() => (this.isLong() ? groupsOf(this.matching()) : [{ name: '', summary: '', rows: this.rows() }]));
+  protected readonly groups = computed<RowGroup[]>(() =>
+    this.isLong() ? groupsOf(this.matching()) : [{ name: '', summary: '', rows: this.rows() }],
+  );
   /** What somebody has chosen, by the name of the group. A new filter forgets it, so that its matches are seen. */
-  private readonly opened = linkedSignal<string, ReadonlyMap<string, boolean>>({ source: () => this.text() + this.kind(), computation: () => new Map() });
+  private readonly opened = linkedSignal<string, ReadonlyMap<string, boolean>>({
+    source: () => this.text() + this.kind(),
+    computation: () => new Map(),
+  });
   protected readonly isAnyOpen = computed(() => this.groups().some(group => this.isOpen(group)));
 
   protected isOpen({ name, rows }: RowGroup): boolean {
@@ -63,6 +77,29 @@ export class EditsTable {
 
   protected unfold(groups: RowGroup[], isOpen: boolean): void {
     this.opened.update(opened => new Map([...opened, ...groups.map(({ name }) => [name, isOpen] as const)]));
+  }
+
+  /** Somebody who orders has to see the defaults too, such as the action of a rule. */
+  protected afterOf({ edit, schema }: Row): unknown {
+    return schema && this.ordered.hasValue() && this.ordered.value().has(kind(edit)) ? withDefaults(edit.after, schema) : edit.after;
+  }
+
+  private async findOrdered(edits: Edit[]): Promise<Set<string>> {
+    const kinds = [
+      ...Map.groupBy(
+        edits.filter(edit => !edit.service && edit.target !== SYSTEM && typeof edit.after === 'object'),
+        kind,
+      ),
+    ];
+    const found = kinds.slice(0, SCHEMAS_MAX).map(async ([key, [{ target, path }]]) => {
+      const model = await this.targets.get(target);
+      const entries = parsePath(path)
+        .map((_, at, all) => all.slice(0, at + 1))
+        .filter(isEntry);
+      const lists = await Promise.all(entries.map(entry => this.schemas.get(model, schemaPath(entry))));
+      return lists.some(isOfInstances) ? [key] : [];
+    });
+    return new Set((await Promise.all(found.map(one => one.catch(() => [])))).flat());
   }
 
   /** Of a secret neither value is shown, so both look the same. */

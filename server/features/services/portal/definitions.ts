@@ -1,6 +1,7 @@
 import { Operation } from '@portal/api/change-sets';
 import { Service } from '@portal/api/services';
 import { SYSTEM } from '@portal/api/targets';
+import type { Move } from '@portal/model/moves';
 import { formatPath } from '@portal/model/path';
 
 /** The files of a service, as `trimtab services add` reads them. The server checks them. */
@@ -9,6 +10,7 @@ export interface Folder {
   model: string;
   version: string;
   yang: { name: string; text: string }[];
+  moves: Move[];
 }
 
 export interface Settings {
@@ -30,9 +32,10 @@ export function modelOf(template: string): { model: string; version: string } | 
 }
 
 /** Adds a service. A new version keeps the settings that are left out, and its offers get the new model. */
-export function adding({ template, model, version, yang }: Folder, settings: Settings, present?: Service): Operation[] {
+export function adding({ template, model, version, yang, moves }: Folder, settings: Settings, present?: Service): Operation[] {
   const { name, role, sharedTargets, sharedLabels } = settings;
   const source = yang.map(file => ({ 'file-name': file.name, text: file.text, implemented: true }));
+  const entryOfModel = { title: model, source, ...(moves.length ? { move: moves } : {}) };
   const definition = {
     template,
     ...(role ? { role } : {}),
@@ -41,9 +44,7 @@ export function adding({ template, model, version, yang }: Folder, settings: Set
   };
   const migrated = present?.model === model && present.version !== version ? present.offers : [];
   return [
-    ...(yang.length
-      ? [{ operation: 'replace' as const, ...entry('model', { name: model, version }), value: { title: model, source } }]
-      : []),
+    ...(yang.length ? [{ operation: 'replace' as const, ...entry('model', { name: model, version }), value: entryOfModel }] : []),
     { operation: 'update', ...entry('service', { name }), value: definition },
     ...migrated.map(({ target }) => ({ operation: 'update' as const, ...entry('target', { name: target }), value: { version } })),
   ];

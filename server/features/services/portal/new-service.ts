@@ -50,9 +50,9 @@ export class NewServicePage {
       if (template === undefined) throw wrongFolder('It has no file template.yaml.');
       const model = modelOf(template);
       if (!model) throw wrongFolder('Its template.yaml needs a line that begins with "model:" and one that begins with "version:".');
-      if (files.some(({ name }) => name === 'migration.yaml'))
-        throw wrongFolder('It has a migration.yaml. Add it with trimtab services add.');
-      this.folder.set({ template, ...model, yang: await yangFiles(files) });
+      const [yang, moves] = [await yangFiles(files), await movesIn(files)];
+      if (moves.length && !yang.length) throw wrongFolder('Its migration.yaml belongs to a model, and it has no YANG file.');
+      this.folder.set({ template, ...model, yang, moves });
       this.settings.name().value.set(files[0].webkitRelativePath.split('/')[0] || model.model);
     });
   }
@@ -62,6 +62,17 @@ export class NewServicePage {
     const settings = { name, role, sharedTargets: items(targets), sharedLabels: items(labels) };
     const isAdded = await this.attempt.run(() => this.basket.add(adding(this.folder()!, settings, this.present())));
     if (isAdded) await this.router.navigate(['/changes']);
+  }
+}
+
+async function movesIn(files: File[]): Promise<Folder['moves']> {
+  const text = await files.find(({ name }) => name === 'migration.yaml')?.text();
+  if (text === undefined) return [];
+  const { movesOf } = await import('@portal/model/moves');
+  try {
+    return movesOf(text);
+  } catch (error) {
+    throw wrongFolder(`migration.yaml, ${(error as Error).message}.`);
   }
 }
 

@@ -8,6 +8,7 @@ import { NodeDocument } from '../../form/node-document';
 import { NodeForm } from '../../form/node-form';
 import { faultOfOther } from '../../form/others';
 import { IS_STORED, OWN_FIELD_PREFIX } from '../../form/surroundings';
+import { withDefaults } from '../../model/defaults';
 import { Layout, layout, SubList, valueAt, withOptional, writable } from '../../model/fields';
 import { brief, inSentence, pluralOf, titleOf } from '../../model/names';
 import { descend, entryOf, formatPath, Path } from '../../model/path';
@@ -62,7 +63,9 @@ export class EntryLists {
       about: brief(list.schema.description),
       isOrdered: list.schema['x-yang-ordered-by'] === 'user',
       fault: this.fault(list),
-      rows: this.entries(list).map(entry => row(entry, keysOf(list.schema), layout(this.schemaOf(list), keysOf(list.schema)))),
+      rows: this.entries(list).map(entry =>
+        row(withDefaults(entry, this.schemaOf(list)) as Entry, keysOf(list.schema), layout(this.schemaOf(list), keysOf(list.schema))),
+      ),
     })),
   );
 

@@ -1,4 +1,5 @@
-import { Pick } from '../../api/configurations';
+import { signal } from '@angular/core';
+import { Choices } from '../../api/services';
 import { controlKind } from '../../form/kinds';
 import { NodeDocument } from '../../form/node-document';
 import { Field, Layout } from '../../model/fields';
@@ -15,7 +16,7 @@ export class InstanceForm {
    */
   constructor(
     private readonly leaves: { omitted: string[]; picked: string[] },
-    private readonly choices: (leaf: string, given: Given, text: string) => Promise<Pick[]>,
+    private readonly choices: (leaf: string, given: Given, text: string) => Promise<Choices>,
     private readonly prefix = '',
     private readonly above: () => Given = () => ({}),
   ) {}
@@ -29,8 +30,13 @@ export class InstanceForm {
     const withChoices = (field: Field): Field => {
       const leaf = this.prefix + field.key;
       if (!this.leaves.picked.includes(leaf) || !['line', 'many'].includes(controlKind(field.schema))) return field;
-      const values = (text: string) => this.choices(leaf, this.given(document), text);
-      return { ...field, schema: { ...field.schema, 'x-hint': { ...field.schema['x-hint'], pick: 'supplied', values } } };
+      const note = signal<string | undefined>(undefined);
+      const values = async (text: string) => {
+        const choices = await this.choices(leaf, this.given(document), text);
+        note.set(choices.note);
+        return choices.values.map(value => ({ value }));
+      };
+      return { ...field, schema: { ...field.schema, 'x-hint': { ...field.schema['x-hint'], pick: 'supplied', values, note } } };
     };
     const document = new NodeDocument({ parts: parts.map(part => ({ ...part, fields: part.fields.map(withChoices) })), lists }, node);
     return document;

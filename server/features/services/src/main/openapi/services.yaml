@@ -92,6 +92,7 @@ paths:
                 required: [values]
                 properties:
                   values: {type: array, items: {type: string}}
+                  note: {type: string, description: 'Why there are none, if the caller lacks rights.'}
         '409': {$ref: '#/components/responses/Conflict'}
 
 components:
@@ -145,3 +146,4 @@ components:
               target: {type: string}
               status: {$ref: '#/components/schemas/ServiceStatus'}
               values: {type: integer}
+        details: {type: array, items: {type: string}, description: 'What is behind the status, such as the values that a device refuses.'}

@@ -20,6 +20,7 @@ public record Claim(NodeKey node, String value, String rank, Claimant by) implem
             .thenComparing(Claim::rank);
 
     private static final String WHOLE_LIST = "*";
+    private static final String LEFTOVER = " (of an earlier release)";
 
     /** Wants a list or leaf-list to have no members but those that the same instance claims. */
     public static Claim ofList(NodeKey list, Claimant by) {
@@ -28,6 +29,16 @@ public record Claim(NodeKey node, String value, String rank, Claimant by) implem
 
     public boolean ownsList() {
         return rank.equals(WHOLE_LIST);
+    }
+
+    /** The same claim on a node that only an earlier release rendered. It keeps the node its instance's until a redeploy. */
+    public Claim asLeftover() {
+        return new Claim(
+                node, value, rank, new Claimant(by.instance, by.rule + LEFTOVER, by.item, by.priority, by.adopts));
+    }
+
+    public boolean isLeftover() {
+        return by.rule.endsWith(LEFTOVER);
     }
 
     public Claim(NodeKey node, String value, Claimant by) {

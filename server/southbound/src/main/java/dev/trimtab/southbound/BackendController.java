@@ -152,6 +152,7 @@ final class BackendController implements Controller {
         }
         if (!connection.exclusive() && connection.adapter() == null) {
             all.addAll(running.ofOwnedLists(change, present));
+            all.addAll(running.ofReturning(change, present));
         }
         return List.copyOf(all);
     }
@@ -267,7 +268,7 @@ final class BackendController implements Controller {
         var drift = new DriftWatch(context, backend, backlog, shared.adoption());
         watch = drift;
         previewer =
-                new Previewer(id.name(), backend, held, shared.store().jumps().revisions(id.target()));
+                new Previewer(id.name(), backend, held, shared.store().jumps().revisions(id.target()), context.prior());
         Supervised driftCheck = shared.supervisor().start(drift);
         Runnable onApplied = () -> {
             supervision.succeeded();

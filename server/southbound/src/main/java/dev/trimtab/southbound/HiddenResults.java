@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 record HiddenResults(CommitResult commit) {
     private static final String REFUSAL =
-            "a backend refuses the output of a service; whoever may read all of its target sees why";
+            "a backend refuses the output of a service; whoever may read all of its target sees why, and the instance's status names its values in question";
     private static final List<Status> BEST_FIRST = List.of(
             Status.APPLIED, Status.NOT_VERIFIED, Status.SUPERSEDED, Status.DIFFERS, Status.PENDING, Status.REFUSED);
 

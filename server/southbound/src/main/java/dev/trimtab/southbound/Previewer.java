@@ -1,9 +1,11 @@
 package dev.trimtab.southbound;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.Numbering;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
@@ -16,29 +18,33 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.DeviceReads;
 import dev.trimtab.southbound.diff.OwnedList;
 import dev.trimtab.southbound.diff.PresentTree;
+import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.reconcile.SentRevisions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks an adapter what a change would do, and a shared device what it would lose from the lists that services own. Thread-safe. */
-record Previewer(String name, Backend backend, SentRevisions held, Numbering revisions) {
+/** Asks an adapter what a change would do, and tells what services would remove from a shared device or give back to it. Thread-safe. */
+record Previewer(String name, Backend backend, SentRevisions held, Numbering revisions, PriorValues prior) {
     boolean isOffered() {
         return backend.features().hasPreview();
     }
 
     /** One line for each entry or leaf-list, with what the device has now. */
     List<BackendPreview> ofOwnedLists(TargetChange change, TargetSnapshot present) {
-        if (change.ownedLists().isEmpty()) {
+        Map<Path, Set<String>> owned =
+                Maps.filterValues(change.ownedLists(), members -> !members.equals(TargetChange.RELEASED));
+        if (owned.isEmpty()) {
             return List.of();
         }
         try {
-            PresentTree device =
-                    new DeviceReads(backend).at(List.copyOf(change.ownedLists().keySet()), present);
-            String text = change.ownedLists().entrySet().stream()
+            PresentTree device = new DeviceReads(backend).at(List.copyOf(owned.keySet()), present);
+            String text = owned.entrySet().stream()
                     .flatMap(list -> lines(
                             new OwnedList(present.model(), list.getKey(), device, backend.readsExactly()),
                             member -> list.getValue().contains(member.name())))
@@ -48,6 +54,15 @@ record Previewer(String name, Backend backend, SentRevisions held, Numbering rev
         } catch (BackendRefusedException | BackendUnavailableException e) {
             return unknown("the device does not tell what it has in the lists that a service owns: " + e.getMessage());
         }
+    }
+
+    /** One line for each saved node that the device would get back. */
+    List<BackendPreview> ofReturning(TargetChange change, TargetSnapshot present) {
+        String text = prior.returning(change, present).stream()
+                .map(saved -> "+ " + saved.instance().path() + " "
+                        + JsonWriter.text(saved.instance().schema(), saved.node()) + " returns\n")
+                .collect(Collectors.joining());
+        return text.isEmpty() ? List.of() : List.of(new BackendPreview(name, "", Outcome.CHANGE, text));
     }
 
     private static Stream<String> lines(OwnedList list, Predicate<NodeKey> stays) {

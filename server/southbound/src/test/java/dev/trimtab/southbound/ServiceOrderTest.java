@@ -11,6 +11,7 @@ import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.port.render.LazyRenderState;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -18,7 +19,9 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -33,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +56,7 @@ class ServiceOrderTest {
               namespace "urn:box";
               prefix b;
               leaf-list policy { type string; ordered-by user; }
+              list host { key name; leaf name { type string; } leaf port { type uint16; } }
               list filter {
                 key name;
                 leaf name { type string; }
@@ -183,6 +188,42 @@ class ServiceOrderTest {
 
         send("p1");
         assertThat(order()).isEqualTo("p1 X");
+    }
+
+    @Test
+    void aPreviewNamesWhatReturns() throws Exception {
+        send("p1");
+        arrange("p1 X");
+        send("* s1");
+        Edit delete = new Edit.Delete(Path.parse(term("s1")), "{}");
+
+        assertThat(returning(Map.of(), delete)).isEmpty();
+        assertThat(returning(Map.of(Path.parse(TERMS), TargetChange.RELEASED), delete))
+                .isEqualTo(term("X") + " {\"box:id\":\"X\",\"box:action\":\"deny\"}");
+    }
+
+    @Test
+    void aPreviewNamesAnOverwrittenValue() throws Exception {
+        device.configure("/host[name=h]", "{\"port\":1}");
+        Path port = Path.parse("/host[name=h]/port");
+        send(
+                "/host",
+                "[{\"name\":\"h\",\"port\":2}]",
+                Claims.NONE
+                        .with(new Claim(NodeKey.of(port.parent()), "", BY))
+                        .with(new Claim(NodeKey.of(port), "2", BY)));
+
+        assertThat(returning(Map.of(), new Edit.Put(port, "3", "2"))).isEmpty();
+        assertThat(returning(Map.of(), new Edit.Delete(port.parent(), "{}"))).isEqualTo(port + " 1");
+    }
+
+    private String returning(Map<Path, Set<String>> ownedLists, Edit edit) {
+        var change = new TargetChange(
+                model.id(), sent.revision(), List.of(edit), Optional.empty(), Optional.empty(), Map.of(), ownedLists);
+        return basis(sent).prior().returning(change, sent).stream()
+                .map(saved -> saved.instance().path() + " "
+                        + JsonWriter.text(saved.instance().schema(), saved.node()))
+                .collect(Collectors.joining());
     }
 
     @Test

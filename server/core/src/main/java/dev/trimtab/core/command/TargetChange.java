@@ -35,8 +35,20 @@ public record TargetChange(
         Optional<List<Edit>> requested,
         Map<String, Boolean> sharesBefore,
         Map<Path, Set<String>> ownedLists) {
+    /** In {@code sharesBefore}, if the renderer has replaced the output of an earlier release, or has brought that back. It names no claimed node. */
+    public static final String REDEPLOYED = "/";
+
+    /** In {@code ownedLists}, for a list that ceases to be owned. */
+    public static final Set<String> RELEASED = Set.of("*");
+
     public TargetChange {
         edits = List.copyOf(edits);
+    }
+
+    /** Whether the changes of a transaction are a redeploy and nothing else. Its undo cannot be rendered, and reverses the output itself. */
+    public static boolean isRedeploy(Map<TargetId, TargetChange> changes) {
+        return changes.values().stream().allMatch(TargetChange::isOnlyRendered)
+                && changes.values().stream().anyMatch(change -> change.sharesBefore.containsKey(REDEPLOYED));
     }
 
     /** A change as it is stored. */

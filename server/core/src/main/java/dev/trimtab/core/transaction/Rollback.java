@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * The command that undoes a transaction: what the transaction changed is as it was before, whatever else has changed since.
  *
  * <p>It is refused where something that the transaction changed has another value by now: undo the later transaction first. A target
- * that was migrated has changed as a whole. The renderer's output is not undone but rendered again, since others may share it by now.
+ * that was migrated has changed as a whole. The renderer's output is not undone but rendered again, since others may share it by now. Only that of a redeploy is reversed.
  */
 final class Rollback {
     private static final Logger log = LoggerFactory.getLogger(Rollback.class);
@@ -74,12 +74,18 @@ final class Rollback {
 
     static Rollback of(Transaction transaction, Targets targets) {
         var rollback = new Rollback(transaction, targets);
-        transaction.targets().forEach(rollback::undo);
+        boolean isRedeploy = TargetChange.isRedeploy(transaction.targets());
+        transaction
+                .targets()
+                .forEach((target, change) -> rollback.undo(
+                        target,
+                        isRedeploy ? new TargetChange(change.model(), change.revision(), change.edits()) : change));
         return rollback;
     }
 
     void requireOwnChanges() {
-        if (transaction.targets().values().stream().allMatch(TargetChange::isOnlyRendered)) {
+        if (transaction.targets().values().stream().allMatch(TargetChange::isOnlyRendered)
+                && !TargetChange.isRedeploy(transaction.targets())) {
             throw new Failure.FailedPrecondition("transaction " + transaction.index()
                             + " changed only what services own; change their instances instead")
                     .asException();

@@ -48,6 +48,11 @@ final class OwnedListChanges {
         return saved.causes().contains(node.list());
     }
 
+    /** Such an entry is noted without a value. */
+    static boolean isUnremovable(NodeKey node, Saved saved) {
+        return isOfOwnedList(node, saved) && saved.json().isEmpty() && saved.cover() == Cover.SERVICE;
+    }
+
     /** Empty if they are no longer known, as after a restart. */
     static Optional<Claims> claims(TargetSnapshot configuration) {
         return configuration
@@ -97,6 +102,7 @@ final class OwnedListChanges {
         Predicate<NodeKey> wasSent = member -> basis.sent().stream().anyMatch(one -> Nodes.has(one, member));
         Predicate<NodeKey> isOurs = basis.isFirst() ? wasSent.or(isWanted) : wasSent;
         boolean wasCleared = wasCleared(NodeKey.of(list.path()));
+        noteUnremovable(list, isWanted);
         if (UserOrder.isList(PathResolver.resolve(intended.model(), list.path()))) {
             requireRemovable(list, isWanted, wasSent);
             if (!wasCleared) {
@@ -113,6 +119,16 @@ final class OwnedListChanges {
         }
         list.without(isWanted.or(member -> wasSent.test(member) && !values.containsKey(member)))
                 .forEach(other -> unwanted.add(other.instance().path()));
+    }
+
+    private void noteUnremovable(OwnedList list, Predicate<NodeKey> isWanted) {
+        NodeKey key = NodeKey.of(list.path());
+        values.entrySet()
+                .removeIf(one -> one.getKey().list().equals(key) && isUnremovable(one.getKey(), one.getValue()));
+        list.unreadable().stream()
+                .map(NodeKey::of)
+                .filter(isWanted.negate())
+                .forEach(entry -> values.putIfAbsent(entry, new Saved("", List.of(key), Cover.SERVICE)));
     }
 
     private boolean wasCleared(NodeKey list) {

@@ -6,13 +6,16 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -37,7 +40,7 @@ final class PriorState {
     private final Claims claims;
     private final TargetSnapshot intended;
     private final Map<NodeKey, Saved> values;
-    private final OwnedListChanges owned;
+    private final Set<Path> unwanted = new LinkedHashSet<>();
 
     /** Brings the stored values up to the change at some places. It blocks. */
     PriorState(Basis basis, TargetSnapshot intended, List<Path> places, DeviceReads device, PriorPositions positions)
@@ -49,8 +52,9 @@ final class PriorState {
         this.values = new LinkedHashMap<>(basis.isFirst() ? Map.of() : stored);
         forget(Maps.filterEntries(
                 values, one -> one.getValue().cover() == Cover.NOTHING && !wasSentOver(one.getKey(), one.getValue())));
-        this.owned = new OwnedListChanges(basis, intended, values, positions);
+        var owned = new OwnedListChanges(basis, intended, values, positions);
         owned.find(places, device);
+        unwanted.addAll(owned.unwanted);
         if (!basis.isFirst()) {
             new PriorReader(basis, intended, device, values).save(places);
         }
@@ -62,9 +66,34 @@ final class PriorState {
         }
     }
 
+    /** For a preview, which stores nothing. It has no claims: a node stays covered while the configuration has what covers it. */
+    PriorState(TargetSnapshot present, TargetChange change, Map<NodeKey, Saved> values) {
+        this.sent = List.of(present);
+        this.claims = Claims.NONE;
+        this.intended = Nodes.edited(
+                present,
+                change.edits().stream()
+                        .filter(edit ->
+                                !(edit instanceof Edit.Put put && put.json().contains(Mask.JSON)))
+                        .toList());
+        this.values = values;
+        values.values().removeIf(saved -> saved.cover() == Cover.NOTHING);
+        values.replaceAll((node, saved) -> {
+            boolean staysOwned = OwnedListChanges.isOfOwnedList(node, saved)
+                    && !TargetChange.RELEASED.equals(
+                            change.ownedLists().get(node.list().path()));
+            return saved.cover() == Cover.SERVICE
+                            && !staysOwned
+                            && Nodes.isKnown(intended.model(), node.path())
+                            && !covers(intended, node, saved)
+                    ? saved.with(Cover.NOTHING)
+                    : saved;
+        });
+    }
+
     /** What others have in owned lists. Also our own versions of the entries that are restored to an ordered one. */
     Set<Path> unwanted() {
-        Set<Path> paths = new LinkedHashSet<>(owned.unwanted);
+        Set<Path> paths = new LinkedHashSet<>(unwanted);
         restoredEntries().values().stream()
                 .map(entry -> entry.instance().path())
                 .filter(entry -> sent.stream().anyMatch(one -> Nodes.has(one, NodeKey.of(entry))))

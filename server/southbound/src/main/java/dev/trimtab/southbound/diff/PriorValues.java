@@ -3,13 +3,17 @@ package dev.trimtab.southbound.diff;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.common.collect.Maps;
 import dev.trimtab.claims.NodeKey;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.BackendRefusedException;
@@ -18,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +44,7 @@ public final class PriorValues {
     /**
      * One node of the device.
      *
-     * @param json empty for what a service only shares: an entry, a container with presence, or a value of a leaf-list
+     * @param json empty for what a service only shares: an entry, a container with presence, or a value of a leaf-list. Also for an entry that an owned list cannot remove
      * @param causes the claimed nodes that make its {@code when} false, and its list if a service owns that
      */
     public record Saved(String json, List<NodeKey> causes, Cover cover) {
@@ -76,6 +81,19 @@ public final class PriorValues {
         for (Table<?> table : List.of(table(store), PriorPositions.table(store))) {
             rows(table, target).forEach(row -> table.remove(row.id()));
         }
+    }
+
+    /** The saved nodes that a change of a dry run would bring back. */
+    public List<Match> returning(TargetChange change, TargetSnapshot present) {
+        Map<NodeKey, Saved> values = new LinkedHashMap<>(read());
+        return values.isEmpty() ? List.of() : new PriorState(present, change, values).restored();
+    }
+
+    /** The entries that the devices of a target kept in owned lists, when those were last sent. */
+    public static Set<NodeKey> unremovable(RecordStore store, TargetId target) {
+        return Set.copyOf(Maps.filterEntries(
+                        of(store, target), one -> OwnedListChanges.isUnremovable(one.getKey(), one.getValue()))
+                .keySet());
     }
 
     Map<NodeKey, Saved> read() {

@@ -23,7 +23,6 @@ import dev.trimtab.southbound.diff.Nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +45,7 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
      * @param transactions those that are refused for it, each with its revision
      * @param endsSessions whether the device gave no answer to it, so that only a person has it tried again
      */
-    record Entry(
+    public record Entry(
             RenderInput instance,
             String digest,
             Path path,
@@ -101,12 +100,9 @@ public record SetAsideRecord(List<Entry> entries, List<Overlay> overlays) {
         }
     }
 
-    /** The instances whose changes a device of the target has refused. */
-    public static Set<RenderInput> instances(RecordStore store, TargetId target) {
-        return rows(table(store), target)
-                .flatMap(row -> row.value().entries().stream())
-                .map(Entry::instance)
-                .collect(Collectors.toSet());
+    /** The changes that the devices of a target have refused. */
+    public static Stream<Entry> entries(RecordStore store, TargetId target) {
+        return rows(table(store), target).flatMap(row -> row.value().entries().stream());
     }
 
     /** Deletes those of a removed target. */

@@ -157,6 +157,14 @@ public final class GitSteps implements Steps {
             try {
                 gitOps(second).recover(World.ANN, () -> request);
             } catch (FailureException | FileException e) {
+                // A recovery redeploys. It is refused like a redeploy where the new renderings contradict each other.
+                if (String.valueOf(e.getMessage()).contains("conflict at")
+                        && world.targets().stream()
+                                .anyMatch(target -> !world.claims(world.snapshot(target))
+                                        .outdated()
+                                        .isEmpty())) {
+                    return;
+                }
                 throw new BrokenInvariant("a recovery succeeds", e.getMessage());
             }
             if (world.platform().ownership().overrides().active().isEmpty()) {

@@ -9,7 +9,13 @@ import static dev.trimtab.feature.services.Lab.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.Value;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,5 +157,41 @@ class ExpressionsTest {
         lab.commit(GREG, put("globex", "/net[name=c]", "{'vlan':10}"));
         assertThat(lab.get("globex", "/net[name=c]/number")).isEqualTo("100");
         assertThatThrownBy(() -> lab.undo(Lab.ADMIN, deletion)).hasMessageContaining("number 100 is in use");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"number, true", "other, false"})
+    void servicesShareThePoolsOfATarget(String pool, boolean isSamePool) {
+        String template = HEAD + """
+              - {name: r, target: core, path: '/port[name={number}]'}
+            allocate: [{leaf: number, pool: 100..199, target: core}]
+            """;
+        ObjectNode model = JsonNodeFactory.instance.objectNode();
+        model.putArray("source")
+                .addObject()
+                .put("file-name", "nets.yang")
+                .put("implemented", true)
+                .put("text", Lab.NETS.replace("exclusive number", "exclusive " + pool));
+        lab.commit(
+                new Operation.Replace(
+                        TargetId.SYSTEM,
+                        Path.parse("/system/models/model[name=wires][version=1.0.0]"),
+                        new Value.Json(model.toString().getBytes(StandardCharsets.UTF_8), false)),
+                Lab.target("wires", "wires"),
+                service("net", template),
+                service("wire", template.replace("model: nets", "model: wires")));
+
+        lab.commit(A, put("wires", "/net[name=a]", "{'vlan':10}"));
+        lab.commit(put("wires", "/net[name=b]", "{'vlan':10}"));
+        lab.commit(put("globex", "/net[name=b]", "{'vlan':10}"));
+        assertThat(lab.get("core", "/port")).contains("100", "101", "102", "103");
+
+        Operation given = put("wires", "/net[name=c]", "{'vlan':10,'number':103}");
+        if (isSamePool) {
+            assertThat(lab.refusal(given)).contains("number 103 is in use");
+        } else {
+            lab.commit(given);
+            assertThat(lab.get("wires", "/net[name=c]/number")).isEqualTo("103");
+        }
     }
 }

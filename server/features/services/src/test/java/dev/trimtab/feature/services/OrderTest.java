@@ -191,6 +191,15 @@ class OrderTest {
     }
 
     @Test
+    void aRedeployOfTheOrderCanBeUndone() {
+        storeSortedByName();
+        lab.undo(Lab.ADMIN, lab.commit(rule(STEPS)));
+
+        assertThat(order()).isEqualTo("a m z");
+        assertThat(lab.claims("core").outdated()).hasSize(3);
+    }
+
+    @Test
     void orWithAChangeOfThatListInTheInstance() {
         storeSortedByName();
         lab.commit(steps("a", "z m a b"));

@@ -108,7 +108,9 @@ class TenantIsolationTest {
         assertThat(result(lab.commit(GREG, theirs("{'vlan':20}"))).status()).isEqualTo(Status.APPLIED);
         assertThat(device().changes()).hasSize(sets + 2);
         assertThat(device().at("/")).contains("globex-20", "p1").doesNotContain("10");
-        assertThat(SetAsideRecord.instances(lab.store, CORE))
+        assertThat(SetAsideRecord.entries(lab.store, CORE)
+                        .map(SetAsideRecord.Entry::instance)
+                        .toList())
                 .extracting(RenderInput::entry)
                 .containsExactly("/net[name=a]");
         assertThat(drift()).isEmpty();
@@ -235,7 +237,11 @@ class TenantIsolationTest {
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> device().at("/port[name=up]/tagged").split(",", -1).length == 30);
         await().atMost(LONG)
-                .until(() -> SetAsideRecord.instances(lab.store, CORE).size() == 30);
+                .until(() -> SetAsideRecord.entries(lab.store, CORE)
+                                .map(SetAsideRecord.Entry::instance)
+                                .toList()
+                                .size()
+                        == 30);
     }
 
     @ParameterizedTest
@@ -284,7 +290,10 @@ class TenantIsolationTest {
         result(lab.undo(ADMIN, mixed));
         assertThat(shutdown("666")).isEqualTo(Status.REFUSED);
         assertThat(result(lab.commit(GREG, theirs("{'vlan':20}"))).status()).isEqualTo(Status.REFUSED);
-        assertThat(SetAsideRecord.instances(lab.store, CORE)).isEmpty();
+        assertThat(SetAsideRecord.entries(lab.store, CORE)
+                        .map(SetAsideRecord.Entry::instance)
+                        .toList())
+                .isEmpty();
     }
 
     @Test
@@ -418,7 +427,10 @@ class TenantIsolationTest {
 
     private void assertAsIntended() {
         assertThat(drift()).isEmpty();
-        assertThat(SetAsideRecord.instances(lab.store, CORE)).isEmpty();
+        assertThat(SetAsideRecord.entries(lab.store, CORE)
+                        .map(SetAsideRecord.Entry::instance)
+                        .toList())
+                .isEmpty();
         for (String path : List.of("/acl", "/vlan[id=10]")) {
             assertThat(device().at(path).replace('"', '\'').replace("box:", "")).isEqualTo(lab.get("core", path));
         }

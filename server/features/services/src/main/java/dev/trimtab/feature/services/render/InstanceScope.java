@@ -49,6 +49,8 @@ final class InstanceScope implements Bindings {
     private final Map<TargetId, XNode> read = new HashMap<>();
     private final Set<String> unmatched = new HashSet<>();
     private Variant variant = Variant.ONLY;
+    private boolean counts = true;
+    private boolean hasCounted;
 
     private final Map<String, Supplier<Optional<String>>> texts = new HashMap<>();
     private final Deque<Pass> passes = new ArrayDeque<>();
@@ -140,9 +142,21 @@ final class InstanceScope implements Bindings {
 
     @Override
     public Bindings.Position position(XNode context) {
-        return !passes.isEmpty() && passes.getLast().node().equals(context)
-                ? passes.getLast().position()
-                : new Bindings.Position(1, 1);
+        if (!counts || passes.isEmpty() || !passes.getLast().node().equals(context)) {
+            return new Bindings.Position(1, 1);
+        }
+        hasCounted = true;
+        return passes.getLast().position();
+    }
+
+    /** Makes {@code position()} and {@code last()} give 1, as they did up to release 0.4.0. */
+    void stopCounting() {
+        counts = false;
+    }
+
+    /** Whether an expression has asked where a loop stands. */
+    boolean hasCounted() {
+        return hasCounted;
     }
 
     @Override

@@ -28,19 +28,35 @@ import java.util.stream.IntStream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
-/** Stores which claimed nodes a person has set too, and which are overridden. That is all of ownership that does not follow from the configurations. Thread-safe. */
+/** Stores which claimed nodes a person has set too, which are overridden, and which targets have no leftovers. That is all of ownership that does not follow from the configurations. Thread-safe. */
 final class MarkRecords {
     private final RecordStore store;
     private final Table<String> userOwned;
     private final Table<String> overridden;
 
+    /** The targets that are known to have no leftovers. Values there that look like one are people's. */
+    private final Table<String> withoutLeftovers;
+
     MarkRecords(RecordStore store) {
         this.store = store;
         this.userOwned = new Table<>(store, "services/preset/", Codec.TEXT);
         this.overridden = new Table<>(store, "services/overridden/", Codec.TEXT);
+        this.withoutLeftovers = new Table<>(store, "services/no-leftovers/", Codec.TEXT);
     }
 
-    /** Adds the marks to claims that were just rendered. A node that differs is outdated, unless a person has changed it. */
+    boolean mayHaveLeftovers(TargetId target) {
+        return withoutLeftovers.find(target.value()).isEmpty();
+    }
+
+    List<RecordChange> noteLeftovers(TargetId target, boolean mayHave) {
+        String id = target.value();
+        return mayHave == mayHaveLeftovers(target)
+                ? List.of()
+                : List.of(withoutLeftovers.change(
+                        id, withoutLeftovers.find(id), Optional.of(id).filter(_ -> !mayHave)));
+    }
+
+    /** Adds the marks to claims that were just rendered. A node that differs is outdated, unless a person has changed it. So is a leftover, and a node on which instances now disagree. */
     Claims mark(TargetId target, Claims rendered, Renderer.Configuration configuration) {
         Claims claims = rendered;
         for (NodeKey node : nodes(userOwned, target)) {
@@ -59,6 +75,8 @@ final class MarkRecords {
                 boolean isChanged = changed.contains(node)
                         || Overrides.covering(withoutMarks, node.path()).isPresent();
                 claims = isChanged ? claims.withOverridden(node, true) : claims.withOutdated(node, true);
+            } else if (winner.isLeftover() || rendered.rival(winner).isPresent()) {
+                claims = claims.withOutdated(node, true);
             }
         }
         for (Instance list : ordered) {

@@ -7,6 +7,7 @@ import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
@@ -31,7 +32,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 
 /** Takes the members of people out of the lists that instances own, and puts them back when that ends. Not thread-safe. */
 final class OwnedLists {
-    /** The lists that stay owned, with the names of their members. Of the last run, like the next two. */
+    /** As {@link TargetChange#ownedLists}. Of the last run, like the next two. */
     final Map<Path, Set<String>> members = new LinkedHashMap<>();
 
     final List<NodeKey> removed = new ArrayList<>();
@@ -83,6 +84,7 @@ final class OwnedLists {
                 }
             } else {
                 restore(draft, list, present, stored.members());
+                members.put(list.at().path(), TargetChange.RELEASED);
                 records.add(stored.change(Optional.empty()));
             }
         }

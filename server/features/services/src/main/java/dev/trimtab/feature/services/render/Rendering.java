@@ -85,6 +85,9 @@ final class Rendering {
                 return Map.of(); // validation refuses the command, and says it better
             }
             returns = new Removals(store, workspace, change).find();
+            if (!redeployed.isEmpty()) {
+                warnings.ofRedeploy();
+            }
             redeployed.keySet().forEach(target -> output(target).redeploy(redeployed.get(target)));
             renderOrNameCause();
             requireAllocated();
@@ -270,6 +273,7 @@ final class Rendering {
 
     private void dropClaimsOf(RuleRun run) {
         run.claimsIfAny().forEach((target, claim) -> output(target).remove(claim));
+        run.leftovers().forEach((target, claim) -> output(target).remove(claim));
         warnings.ofEarlierRun(run.scope());
     }
 
@@ -291,6 +295,7 @@ final class Rendering {
                     warnings.ofNewClaim(target, claim);
                 }
             });
+            run.leftovers().forEach((target, claim) -> output(target).keepLeftover(claim));
             warnings.ofRun(run.scope());
         });
         referable.addAll(job.offer.reachable().keySet());

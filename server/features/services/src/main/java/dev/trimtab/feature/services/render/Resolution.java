@@ -185,13 +185,13 @@ final class Resolution {
 
         private void meet(Claim winner) {
             after.rival(winner).ifPresent(other -> conflicts.add(new Conflict.WithService(slot, winner, other)));
-            if (owner.includesPerson()) {
+            if (owner.includesPerson() && !recoversOverruledAdoption()) {
                 checkAdoption(slot, winner);
             }
             ValueEvent event = event(winner);
             boolean differs = event == ValueEvent.CHANGE
                     || (event == ValueEvent.AGREE && slot.at().schema().orderedByUser());
-            if (differs && staysOutdated(winner)) {
+            if ((differs && staysOutdated(winner)) || (event == ValueEvent.AGREE && winner.isLeftover())) {
                 after = after.withOutdated(key, true);
             } else {
                 carryOut(state(), event, winner);
@@ -216,9 +216,20 @@ final class Resolution {
         }
 
         private ValueState state() {
-            boolean isAdopted = old != null && !detached.contains(key) && (owner == Owner.ADOPTED || wasAdopted(key));
+            boolean isAdopted = (old != null && !detached.contains(key) && (owner == Owner.ADOPTED || wasAdopted(key)))
+                    || recoversOverruledAdoption();
             boolean isShared = owner.includesPerson() && !isAdopted && (value != null || isEdited);
             return isOverridden ? ValueState.OVERRIDDEN : isShared ? ValueState.SHARED : ValueState.SERVICE;
+        }
+
+        /** A recovery brings at once what came one after the other: the person's value, its adopter, and a higher priority. */
+        private boolean recoversOverruledAdoption() {
+            return hand.command().is(Trait.RESTORES_SERVER)
+                    && after.adopter(key)
+                            .filter(adopter -> slot.valueFor(adopter).equals(value)
+                                    && !slot.valueFor(requireNonNull(after.winner(key)))
+                                            .equals(value))
+                            .isPresent();
         }
 
         private boolean wantedTheSame(Claim winner) {

@@ -17,8 +17,10 @@ import dev.trimtab.feature.services.template.Text;
 import dev.trimtab.model.TargetId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one rule for one entry of its anchor. The claims depend on the inputs and the offer alone. */
@@ -30,6 +32,7 @@ final class RuleRun {
     private final Controls controls;
     private final XNode anchor;
     private final InstanceScope scope;
+    private final Supplier<RuleRun> again;
     private final ListMultimap<TargetId, Claim> claims = ArrayListMultimap.create();
     private final Set<Ranked> ranked = new HashSet<>();
     private int passes;
@@ -41,6 +44,7 @@ final class RuleRun {
         this.rule = rule;
         this.controls = template.controls();
         this.anchor = anchor;
+        this.again = () -> new RuleRun(offer, template, rule, inputs, anchor);
         this.scope = new InstanceScope(offer, template, inputs, anchor);
     }
 
@@ -83,6 +87,24 @@ final class RuleRun {
         } catch (RenderException _) {
             return ImmutableListMultimap.of();
         }
+    }
+
+    /** What only release 0.4.0 rendered. To be asked after the claims. */
+    ListMultimap<TargetId, Claim> leftovers() {
+        if (!scope.hasCounted()) {
+            return ImmutableListMultimap.of();
+        }
+        RuleRun earlier = again.get();
+        earlier.scope.stopCounting();
+        Set<Map.Entry<TargetId, NodeKey>> claimed = new HashSet<>();
+        claims.forEach((target, claim) -> claimed.add(Map.entry(target, claim.node())));
+        ListMultimap<TargetId, Claim> leftovers = ArrayListMultimap.create();
+        earlier.claimsIfAny().forEach((target, claim) -> {
+            if (!claim.ownsList() && claimed.add(Map.entry(target, claim.node()))) {
+                leftovers.put(target, claim.asLeftover());
+            }
+        });
+        return leftovers;
     }
 
     private RenderException fault(int line, String reason) {

@@ -2,8 +2,10 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
@@ -20,6 +22,7 @@ import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.render.RenderState;
 import dev.trimtab.core.target.Models;
@@ -42,6 +45,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -82,6 +86,12 @@ public final class ServiceRenderer implements Renderer {
     public Map<TargetId, ClaimChanges> render(Workspace workspace) {
         Catalog before =
                 catalogs.in(workspace.before(TargetId.SYSTEM).orElseThrow().root());
+        if (TargetChange.isRedeploy(workspace.command().undone())) {
+            return new RedeployUndo(workspace, records)
+                    .changes(claims(
+                            workspace.after(),
+                            target -> workspace.isDrafted(target) || records.mayHaveLeftovers(target)));
+        }
         Catalog after = before;
         SetMultimap<TargetId, NodeKey> redeployed = ImmutableSetMultimap.of();
         if (workspace.isDrafted(TargetId.SYSTEM)) {
@@ -146,33 +156,43 @@ public final class ServiceRenderer implements Renderer {
 
     @Override
     public Map<TargetId, RenderState> renderAll(Function<TargetId, Optional<Configuration>> committed) {
+        return Map.copyOf(Maps.transformValues(
+                claims(committed, records::mayHaveLeftovers), claims -> new ClaimState(claims, null)));
+    }
+
+    private Map<TargetId, Claims> claims(
+            Function<TargetId, Optional<Configuration>> configurations, Predicate<TargetId> mayHaveLeftovers) {
         Catalog catalog =
-                catalogs.in(committed.apply(TargetId.SYSTEM).orElseThrow().root());
+                catalogs.in(configurations.apply(TargetId.SYSTEM).orElseThrow().root());
         Templates templates = catalogs.compile(catalog, models::find);
-        var inputs = new Inputs(committed);
+        var inputs = new Inputs(configurations);
         Map<TargetId, Claims> all = new HashMap<>();
+        BiConsumer<TargetId, Claim> add = (target, claim) ->
+                all.put(target, all.getOrDefault(target, Claims.NONE).with(claim));
+        ListMultimap<TargetId, Claim> leftovers = ArrayListMultimap.create();
         for (Offer offer : catalog.offers().values()) {
             templates
                     .of(offer)
-                    .ifPresent(template -> forEachClaim(
-                            offer,
-                            template,
-                            inputs,
-                            (target, claim) -> all.put(
-                                    target,
-                                    all.getOrDefault(target, Claims.NONE).with(claim))));
+                    .ifPresent(template -> forEachRun(offer, template, inputs, run -> {
+                        run.claimsIfAny().forEach(add);
+                        leftovers.putAll(run.leftovers());
+                    }));
         }
-        Map<TargetId, RenderState> states = new HashMap<>();
-        all.forEach((target, claims) -> states.put(
-                target,
-                new ClaimState(
-                        records.mark(target, claims, committed.apply(target).orElseThrow()), null)));
-        return states;
+        for (TargetId target : Sets.filter(leftovers.keySet(), mayHaveLeftovers::test)) {
+            Claims present = all.getOrDefault(target, Claims.NONE);
+            Configuration stored = configurations.apply(target).orElseThrow();
+            leftovers.get(target).stream()
+                    .filter(claim -> present.winner(claim.node()) == null && isIn(stored, claim))
+                    .forEach(claim -> add.accept(target, claim));
+        }
+        all.replaceAll((target, claims) ->
+                records.mark(target, claims, configurations.apply(target).orElseThrow()));
+        return all;
     }
 
-    /** All claims of an offer's stored instances. */
-    static void forEachClaim(Offer offer, Template template, Inputs inputs, BiConsumer<TargetId, Claim> action) {
-        forEachRun(offer, template, inputs, run -> run.claimsIfAny().forEach(action));
+    private static boolean isIn(Configuration configuration, Claim claim) {
+        Slot slot = Slot.of(configuration.served().model(), claim.node()).orElseThrow();
+        return slot.valueFor(claim).equals(slot.valueIn(configuration.root()));
     }
 
     static void forEachRun(Offer offer, Template template, Inputs inputs, Consumer<RuleRun> action) {

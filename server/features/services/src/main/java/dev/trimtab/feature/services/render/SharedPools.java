@@ -1,19 +1,23 @@
 package dev.trimtab.feature.services.render;
 
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.schema.ConstraintStatement;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.type.IpPrefix;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.engine.xpath.XNode;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.feature.services.catalog.Offer;
 import dev.trimtab.feature.services.template.Template;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,15 +26,26 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps the values of a pool apart among the enterprises that reach the same shared target. Not thread-safe. */
+/** Keeps the values of a pool apart among the enterprises and services that reach the same shared target. Not thread-safe. */
 final class SharedPools {
     private final CatalogChange change;
     private final Inputs before;
     private final Inputs after;
     private final Map<Map.Entry<Offer.Id, XSchema>, Set<String>> taken = new HashMap<>();
+    private final Map<Map.Entry<Offer.Id, XSchema>, Set<String>> perhapsTaken = new HashMap<>();
 
     /** A pool that belongs to a target, as one offer draws from it. */
-    private record Use(Offer offer, Template template, Template.Pool pool, Template.Selector target) {}
+    private record Use(Offer offer, Template template, Template.Pool pool, Template.Selector target) {
+        /** The argument of the leaf's {@code exclusive} or {@code disjoint}. */
+        String name() {
+            SchemaNode leaf = pool.leaf().node();
+            return Stream.of("exclusive", "disjoint")
+                    .flatMap(keyword -> ConstraintStatement.of(leaf, keyword).stream())
+                    .map(ConstraintStatement::argument)
+                    .findFirst()
+                    .orElse(leaf.name());
+        }
+    }
 
     SharedPools(CatalogChange change, Inputs before, Inputs after) {
         this.change = change;
@@ -38,7 +53,7 @@ final class SharedPools {
         this.after = after;
     }
 
-    /** The same allocation, which skips the values of other enterprises. */
+    /** The same allocation, which skips the values of other enterprises and services. */
     Operation withoutTaken(Operation operation) {
         if (!(operation instanceof Operation.Allocate(TargetId home, Path path, Allocation wanted))) {
             return operation;
@@ -54,11 +69,14 @@ final class SharedPools {
                 .<Operation>map(use -> new Operation.Allocate(
                         home,
                         path,
-                        new Allocation(wanted.pool(), wanted.length(), Sets.union(wanted.skipped(), taken(use)))))
+                        new Allocation(
+                                wanted.pool(),
+                                wanted.length(),
+                                Sets.union(wanted.skipped(), Sets.union(taken(use), perhapsTaken(use))))))
                 .orElse(operation);
     }
 
-    /** Refuses a value that a user gives, or an undo brings back, while another enterprise has it. */
+    /** Refuses a value that a user gives, or an undo brings back, while another enterprise or service has it. */
     void requireFree(TargetId home, Supplier<List<Instance>> changed) {
         uses(home)
                 .filter(use -> change.before().offers().containsKey(use.offer().id()))
@@ -91,27 +109,61 @@ final class SharedPools {
     private Stream<Use> uses(TargetId home) {
         return change.after().byTarget().get(home).stream()
                 .filter(offer -> offer.home().id().equals(home))
-                .flatMap(offer -> change.templates().of(offer).stream()
-                        .flatMap(template -> template.pools().stream()
-                                .flatMap(pool -> Stream.ofNullable(pool.shared())
-                                        .map(target -> new Use(offer, template, pool, target)))));
+                .flatMap(this::uses);
     }
 
-    /** The values of the service's instances in the other targets. Suspended and detached ones count too. */
+    private Stream<Use> uses(Offer offer) {
+        return change.templates().of(offer).stream()
+                .flatMap(template -> template.pools().stream()
+                        .flatMap(pool -> Stream.ofNullable(pool.shared())
+                                .map(target -> new Use(offer, template, pool, target))));
+    }
+
+    /** The pools of other offers that belong to one of the same targets. The model keeps the values of one leaf apart by itself. */
+    private Stream<Use> neighbours(Use use) {
+        Map<Offer.Id, Offer> offers = new HashMap<>();
+        SetMultimap<Offer.Id, ModelId> common = HashMultimap.create();
+        use.offer().reachable().values().stream()
+                .filter(target -> use.target().accepts(target.model()))
+                .forEach(target -> change.after().byTarget().get(target.id()).forEach(other -> {
+                    offers.put(other.id(), other);
+                    common.put(other.id(), target.model());
+                }));
+        offers.remove(use.offer().id());
+        return offers.values().stream()
+                .flatMap(this::uses)
+                .filter(other -> common.get(other.offer().id()).stream().anyMatch(other.target()::accepts))
+                .filter(other ->
+                        !other.offer().id().home().equals(use.offer().id().home())
+                                || !other.pool().leaf().equals(use.pool().leaf()));
+    }
+
+    /** The values that others have from a pool of the same name. Suspended and detached instances count too. */
     private Set<String> taken(Use use) {
-        return taken.computeIfAbsent(Map.entry(use.offer().id(), use.pool().leaf()), _ -> {
-            Set<String> values = new HashSet<>();
-            use.offer().reachable().values().stream()
-                    .filter(target -> use.target().accepts(target.model()))
-                    .flatMap(target -> change.after().byTarget().get(target.id()).stream())
-                    .map(Offer::id)
-                    .filter(other -> other.service().equals(use.offer().id().service())
-                            && !other.equals(use.offer().id()))
-                    .distinct()
-                    .forEach(other -> values.addAll(values(
-                            use.pool(), after.entries(other.home(), use.pool().entry(), Prefix.ALL))));
-            return values;
-        });
+        return taken.computeIfAbsent(
+                Map.entry(use.offer().id(), use.pool().leaf()),
+                _ -> values(neighbours(use).filter(other -> other.name().equals(use.name()))));
+    }
+
+    /** Where two services each have a pool whose name the other lacks, both may number the same thing. */
+    private Set<String> perhapsTaken(Use use) {
+        return perhapsTaken.computeIfAbsent(
+                Map.entry(use.offer().id(), use.pool().leaf()),
+                _ -> values(neighbours(use).filter(other -> lacks(other.offer(), use) && lacks(use.offer(), other))));
+    }
+
+    private boolean lacks(Offer offer, Use pool) {
+        return uses(offer).noneMatch(own -> own.name().equals(pool.name()));
+    }
+
+    private Set<String> values(Stream<Use> uses) {
+        return uses.flatMap(use ->
+                        values(
+                                use.pool(),
+                                after.entries(
+                                        use.offer().home().id(), use.pool().entry(), Prefix.ALL))
+                                .stream())
+                .collect(Collectors.toSet());
     }
 
     private static Set<String> values(Template.Pool pool, Collection<XNode> entries) {

@@ -20,6 +20,7 @@ import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.TargetDraft;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.engine.failure.Failure;
@@ -61,6 +62,7 @@ final class TargetOutput {
     private final Set<Claim> removed = new HashSet<>();
     private Set<NodeKey> redeployed = Set.of();
     private boolean isDirty = true;
+    private boolean differsByRelease;
     private @Nullable Applied applied;
 
     private record Applied(
@@ -89,6 +91,17 @@ final class TargetOutput {
         return !removed.remove(claim) && !before.has(claim) && added.add(claim);
     }
 
+    /** A leftover stays while the earlier release would still render it. There is never a new one. */
+    void keepLeftover(Claim claim) {
+        differsByRelease = true;
+        if (before.on(claim.node())
+                .anyMatch(old -> old.isLeftover()
+                        && old.by().instance().equals(claim.by().instance())
+                        && old.value().equals(claim.value()))) {
+            add(claim);
+        }
+    }
+
     /** Has outdated nodes written. */
     void redeploy(Set<NodeKey> nodes) {
         redeployed = nodes;
@@ -107,6 +120,8 @@ final class TargetOutput {
         isDirty = false;
         HandChange hand = applied == null ? HandChange.of(workspace, target, returns, store) : applied.hand();
         Set<NodeKey> renewed = Sets.union(redeployed, reordered());
+        renewed.stream().flatMap(before::on).filter(Claim::isLeftover).forEach(removed::add);
+        added.removeIf(claim -> claim.isLeftover() && renewed.contains(claim.node()));
         SortedSet<NodeKey> touched = new TreeSet<>(renewed);
         Streams.concat(added.stream(), removed.stream(), hand.places().flatMap(before::within), besideDeleted(hand))
                 .filter(claim -> !claim.ownsList())
@@ -142,7 +157,7 @@ final class TargetOutput {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The outdated members of the ordered lists that their instance changes anyway. */
+    /** The outdated members of the ordered lists that their instance changes anyway, with what is outdated in them. */
     private Set<NodeKey> reordered() {
         if (before.outdated().isEmpty()) {
             return Set.of();
@@ -155,6 +170,9 @@ final class TargetOutput {
         return before.outdated().stream()
                 .filter(node -> changing.containsEntry(
                         node.list(), requireNonNull(before.winner(node)).by().instance()))
+                .flatMap(before::within)
+                .map(Claim::node)
+                .filter(before.outdated()::contains)
                 .collect(Collectors.toSet());
     }
 
@@ -200,8 +218,21 @@ final class TargetOutput {
         if (workspace.isRemoved(target)) {
             return before.isEmpty() ? Optional.empty() : Optional.of(ofRemoval(records));
         }
+        List<RecordChange> note = noteOfNoLeftovers(records);
         if (applied == null) {
-            return Optional.empty();
+            return note.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new ClaimChanges(
+                            before,
+                            List.of(),
+                            workspace.draft(target).edits(),
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            Map.of(),
+                            Map.of(),
+                            Set.of(),
+                            stored(List.of(), List.of(), note)));
         }
         Resolution resolution = applied.resolution();
         Claims after = resolution.claims();
@@ -217,6 +248,7 @@ final class TargetOutput {
         refusals.requireValid(target, workspace.draft(target).violations(), after, staying(applied));
         OwnedLists owned = applied.owned();
         boolean isSame = owned.records.isEmpty()
+                && note.isEmpty()
                 && added.isEmpty()
                 && removed.isEmpty()
                 && applied.touched().stream().allMatch(node -> hasSameMarks(node, after));
@@ -239,7 +271,16 @@ final class TargetOutput {
                 sharesBefore(applied),
                 Map.copyOf(owned.members),
                 referable,
-                stored(records.changes(target, applied.touched(), before, after), owned.records)));
+                stored(records.changes(target, applied.touched(), before, after), owned.records, note)));
+    }
+
+    /** Keeps a start from taking people's values for leftovers. It is needed once, and only where the two releases render differently. */
+    private List<RecordChange> noteOfNoLeftovers(MarkRecords records) {
+        Claims after = applied == null ? before : applied.resolution().claims();
+        return after.outdated().isEmpty()
+                        && (differsByRelease || removed.stream().anyMatch(Claim::isLeftover))
+                ? records.noteLeftovers(target, false)
+                : List.of();
     }
 
     /** What instances adopt or detach here. */
@@ -329,6 +370,9 @@ final class TargetOutput {
         Claims after = last.resolution().claims();
         NormalizedNode root = workspace.draft(target).after().root();
         Map<String, Boolean> shares = new LinkedHashMap<>();
+        if (!redeployed.isEmpty()) {
+            shares.put(TargetChange.REDEPLOYED, true);
+        }
         for (NodeKey node : last.touched()) {
             boolean had = before.userOwned().contains(node);
             boolean has = after.winner(node) != null
@@ -406,13 +450,15 @@ final class TargetOutput {
                                 .map(list -> new DisplacedRecords(store, target)
                                         .read(list)
                                         .change(Optional.empty()))
-                                .toList()));
+                                .toList(),
+                        records.noteLeftovers(target, true)));
     }
 
-    private List<RecordChange> stored(List<RecordChange> marks, List<RecordChange> displaced) {
+    private List<RecordChange> stored(
+            List<RecordChange> marks, List<RecordChange> displaced, List<RecordChange> leftovers) {
         return workspace.command().dryRun()
                 ? List.of()
-                : Stream.concat(marks.stream(), displaced.stream()).toList();
+                : Stream.of(marks, displaced, leftovers).flatMap(List::stream).toList();
     }
 
     /** An undo must not bring the values of services back as a person's. */

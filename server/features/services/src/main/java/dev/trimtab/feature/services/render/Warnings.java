@@ -112,6 +112,15 @@ final class Warnings {
         }
     }
 
+    /** To be called before anything is rendered. */
+    void ofRedeploy() {
+        if (workspace.drafted().stream()
+                .anyMatch(target -> !workspace.draft(target).edits().isEmpty())) {
+            add(
+                    "this change also redeploys outdated values. Its undo renders again, and so cannot bring back what only an earlier release rendered; a redeploy by itself can be undone");
+        }
+    }
+
     void ofMoved(TargetId target, Path list) {
         if (refusals.mayRead(target, list)) {
             add("adopting changes the order of " + refusals.place(target, list)

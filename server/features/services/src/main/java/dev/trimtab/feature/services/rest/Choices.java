@@ -53,6 +53,17 @@ record Choices(Offer offer, Targets targets, VisibleServices visible, Function<S
                 .orElse(List.of());
     }
 
+    /** Whether there are none to pick, and missing rights may be why. */
+    boolean areHidden(Collection<Source> sources) {
+        return of(sources, "").isEmpty()
+                && offer.reachable().values().stream()
+                        .filter(target -> sources.stream()
+                                .anyMatch(source -> source.target().accepts(target.model())))
+                        .anyMatch(target -> !visible.authorizer()
+                                .decide(visible.principal(), Action.READ, target.id())
+                                .allows(Path.ROOT));
+    }
+
     private Stream<String> values(Source source) {
         Stream<LabelledTarget> usable = offer.reachable().values().stream()
                 .filter(target -> source.target().accepts(target.model()) && visible.sees(target.id()));

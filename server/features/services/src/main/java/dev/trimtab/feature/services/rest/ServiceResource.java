@@ -47,6 +47,8 @@ import org.jspecify.annotations.Nullable;
 public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTracker tracker) {
     private static final int PAGE = 100;
     private static final int PAGE_MAX = 1000;
+    private static final String HIDDEN =
+            "Nothing is offered, because you may not read it on the targets of this service. Type the value, or ask an administrator for a role that reads these names there, such as those of a router's ports.";
 
     private VisibleServices visibleTo(Principal principal) {
         Catalog catalog = catalogs.in(kernel.targets());
@@ -122,7 +124,9 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                                 && one.leaf().equals(below(template, other)))
                         .map(ServiceGivenValueDto::value)
                         .findFirst());
-        return new ServiceChoicesDto(choices.of(Source.of(template).get(leaf), request.textOr("")));
+        Set<Source> sources = Source.of(template).get(leaf);
+        List<String> values = choices.of(sources, request.textOr(""));
+        return new ServiceChoicesDto(values, values.isEmpty() && choices.areHidden(sources) ? HIDDEN : null);
     }
 
     private static Optional<Header> header(Definition definition) {
@@ -178,7 +182,7 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                 PathResolver.canonical(home.model(), home.canonical(path)).toString());
     }
 
-    private static ServiceInstanceDto dto(InstanceStatus one, VisibleServices visible) {
+    private ServiceInstanceDto dto(InstanceStatus one, VisibleServices visible) {
         List<ServiceInstanceTargetDto> targets = new ArrayList<>();
         one.targets().forEach((target, share) -> {
             if (visible.sees(target)) {
@@ -186,6 +190,7 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                         target.value(), share.status().word(), share.values()));
             }
         });
+        List<String> details = new StatusDetails(kernel, visible.principal(), one).all();
         return new ServiceInstanceDto(
                 one.instance().target().value(),
                 one.instance().entry(),
@@ -193,6 +198,7 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                 one.status().word(),
                 nullIfEmpty(one.status().message()),
                 one.values(),
-                targets);
+                targets,
+                details.isEmpty() ? null : details);
     }
 }

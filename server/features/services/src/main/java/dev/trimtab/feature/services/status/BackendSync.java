@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services.status;
 
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
@@ -10,11 +11,13 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.reconcile.SetAsideRecord;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
@@ -59,7 +62,14 @@ final class BackendSync {
 
     /** The instances whose changes a device has refused, while it takes those of the others. */
     Set<RenderInput> setAside() {
-        return SetAsideRecord.instances(results, target);
+        return SetAsideRecord.entries(results, target)
+                .map(SetAsideRecord.Entry::instance)
+                .collect(Collectors.toSet());
+    }
+
+    /** The entries that a device keeps in owned lists. */
+    Set<NodeKey> unremovable() {
+        return PriorValues.unremovable(results, target);
     }
 
     private Standing standing(NormalizedNode node) {

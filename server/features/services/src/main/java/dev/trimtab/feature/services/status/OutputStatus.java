@@ -1,9 +1,11 @@
 package dev.trimtab.feature.services.status;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.ImmutableSetMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
+import com.google.common.collect.TreeMultimap;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -29,6 +31,9 @@ final class OutputStatus {
 
     private Set<RenderInput> setAside = Set.of();
     private Claims claims = Claims.NONE;
+
+    /** The entries that a device keeps, by the owners of their lists. */
+    private SetMultimap<RenderInput, NodeKey> unremovable = ImmutableSetMultimap.of();
 
     /** @param outdated is told of each instance whose status may have changed */
     OutputStatus(BackendSync backends, Consumer<RenderInput> outdated) {
@@ -89,12 +94,15 @@ final class OutputStatus {
         if (claims.isEmpty()) {
             return;
         }
-        Status before = backends.last().status();
+        BackendSync.Standing before = backends.last();
         BackendSync.Standing now = backends.read();
+        if (!unremovable.isEmpty() || (!claims.lists().isEmpty() && !now.equals(before))) {
+            readUnremovable();
+        }
         Set<RenderInput> refused = backends.setAside();
         Sets.symmetricDifference(setAside, refused).forEach(outdated);
         setAside = refused;
-        if (now.status() != before) {
+        if (now.status() != before.status()) {
             claims.instances().keySet().forEach(outdated);
         }
         if (now.applied() > 0) {
@@ -103,6 +111,19 @@ final class OutputStatus {
             applied.forEach(outdated);
             applied.clear();
         }
+    }
+
+    private void readUnremovable() {
+        SetMultimap<RenderInput, NodeKey> next = TreeMultimap.create();
+        backends.unremovable()
+                .forEach(entry -> claims.owners(entry.list())
+                        .forEach(owner -> next.put(owner.by().instance(), entry)));
+        Sets.symmetricDifference(unremovable.keySet(), next.keySet()).forEach(outdated);
+        unremovable = next;
+    }
+
+    Set<NodeKey> unremovable(RenderInput instance) {
+        return Set.copyOf(unremovable.get(instance));
     }
 
     int values(RenderInput instance) {
@@ -116,6 +137,9 @@ final class OutputStatus {
         }
         if (waiting.containsKey(instance)) {
             return status.orWorse(Status.PENDING);
+        }
+        if (unremovable.containsKey(instance)) {
+            return status.orWorse(Status.DRIFTED);
         }
         if (unmet.containsKey(instance)) {
             boolean isOutdated = unmet.get(instance).stream()

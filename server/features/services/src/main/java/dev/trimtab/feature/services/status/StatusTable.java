@@ -136,7 +136,10 @@ public final class StatusTable {
                 OutputStatus output = output(target);
                 int values = output.values(instance);
                 if (values > 0) {
-                    shares.merge(target, new Share(output.of(instance), values), Share::plus);
+                    shares.merge(
+                            target,
+                            new Share(output.of(instance), values, Set.of(instance), output.unremovable(instance)),
+                            Share::plus);
                 }
             }
         }

@@ -16,8 +16,10 @@ import dev.trimtab.contract.services.ServiceInstanceDto;
 import dev.trimtab.contract.services.ServiceInstancesDto;
 import dev.trimtab.contract.services.ServicesApi;
 import dev.trimtab.contract.targets.TargetsApi;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The verbs of {@code services} for instances. */
 final class InstanceCommands {
@@ -85,14 +87,18 @@ final class InstanceCommands {
 
     private static List<String> table(JsonNode document) {
         var table = new Table("service", "target", "instance", "status", "values", "on");
+        List<String> details = new ArrayList<>();
         for (JsonNode json : document.path("instances")) {
             var one = ServiceInstanceDto.of(json);
             List<String> targets = one.targets().stream()
                     .map(on -> on.target() + (on.status().equals(one.status()) ? "" : " (" + on.status() + ")"))
                     .toList();
             table.row(json.path("service"), one.target(), one.path(), one.status(), one.values(), targets);
+            one.detailsOrEmpty()
+                    .forEach(
+                            detail -> details.add(Plain.line("{} of target {}: {}", one.path(), one.target(), detail)));
         }
-        return table.lines();
+        return Stream.concat(table.lines().stream(), details.stream()).toList();
     }
 
     /** Declares a verb that sets one leaf of an instance's container {@code service}. */

@@ -1,14 +1,11 @@
 package dev.trimtab.cli.feature.services;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.cli.common.Files;
 import dev.trimtab.cli.common.InputFile;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
-import dev.trimtab.document.edit.YamlEditor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,10 +16,15 @@ import java.util.stream.Stream;
  *
  * @param file of the template
  * @param yang empty if the server has the model already
- * @param moves the items of {@code migration.yaml}; none without that file
  */
 record ServiceFolder(
-        String name, Path file, String template, String model, String version, List<Path> yang, JsonNode moves) {
+        String name,
+        Path file,
+        String template,
+        String model,
+        String version,
+        List<Path> yang,
+        MigrationFile migration) {
 
     static ServiceFolder read(Path folder) throws IOException {
         Path file = folder.resolve("template.yaml");
@@ -31,28 +33,17 @@ record ServiceFolder(
         try (Stream<Path> files = java.nio.file.Files.list(folder)) {
             List<Path> yang =
                     files.filter(one -> one.toString().endsWith(".yang")).toList();
-            JsonNode moves = moves(folder.resolve("migration.yaml"), yang);
+            MigrationFile migration = MigrationFile.read(folder.resolve("migration.yaml"));
+            if (yang.isEmpty() && !migration.moves().isEmpty()) {
+                throw new WrongInputException(
+                        migration.file() + " belongs to a model, and its folder has no YANG file");
+            }
             return InputFile.naming(file.toString(), () -> {
                 Node document = DocumentReader.DEFAULT.one(template);
                 return new ServiceFolder(
-                        name, file, template, word(document, "model"), word(document, "version"), yang, moves);
+                        name, file, template, word(document, "model"), word(document, "version"), yang, migration);
             });
         }
-    }
-
-    private static JsonNode moves(Path file, List<Path> yang) throws IOException {
-        if (!java.nio.file.Files.exists(file)) {
-            return MissingNode.getInstance();
-        }
-        if (yang.isEmpty()) {
-            throw new WrongInputException(file + " belongs to a model, and its folder has no YANG file");
-        }
-        String text = Files.text(file);
-        JsonNode moves = InputFile.naming(file.toString(), () -> YamlEditor.content(text));
-        if (!moves.isArray()) {
-            throw new WrongInputException(file + " must be a list of items with 'from-version', 'from' and 'to'");
-        }
-        return moves;
     }
 
     private static String word(Node document, String name) {

@@ -129,6 +129,7 @@ final class ServicesAddCommand implements Callable<Integer> {
             return output.print(preview, options);
         } catch (RefusedException e) {
             services.forEach(service -> reportTemplateFault(service, e));
+            services.forEach(service -> service.migration().reportFault(e));
             throw e;
         }
     }
@@ -159,9 +160,10 @@ final class ServicesAddCommand implements Callable<Integer> {
                             SystemChange.entry("model", service.model()) + "[version=" + service.version() + "]")
                     .put("title", service.model())
                     .setAll(new YangFiles(service.yang(), terminal::warn).entry(Set.of()));
-            if (!service.moves().isEmpty()) {
-                model.set("move", service.moves());
-            }
+            service.migration()
+                    .moves()
+                    .forEach(move -> move.members()
+                            .forEach(model.withArrayProperty("move").addObject()::put));
         }
         ObjectNode definition = change.add("update", SystemChange.entry("service", service.name()))
                 .put("template", service.template());

@@ -107,6 +107,15 @@ class ServicesTest {
     }
 
     @Test
+    void detailsComeBelowTheTable() {
+        answer(
+                INSTANCES + "limit=1000",
+                200,
+                "{'instances':[{'target':'t','path':'/one','status':'refused','details':['It is mtu.']}]}");
+        assertThat(run("instances").out()).contains("/one of target t: It is mtu.");
+    }
+
+    @Test
     void instancesComeFromAllPages() {
         answer(INSTANCES + "limit=1000", 200, "{'instances':[{'path':'/one','status':'pending'}],'next':'x'}");
         answer(INSTANCES + "after=x&limit=1000", 200, "{'instances':[{'path':'/two'}]}");
@@ -133,7 +142,25 @@ class ServicesTest {
         assertThat(run("add " + service).code()).isZero();
         assertThat(sent()).contains("'move':[{'from-version':'1.0.0','from':'/net/mtu','to':'/net/size'}]");
         Files.writeString(service.resolve("migration.yaml"), "from: /net/mtu");
-        assertThat(run("add " + service).err()).contains("migration.yaml must be a list");
+        assertThat(run("add " + service).err()).contains("migration.yaml, line 1: it must be a list");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {from-version: 1.0.0, from: /net/a, too: /net/b}    | an item has
+            {from-version: 1.0.0, from: net/a, to: /net/b}      | must be a path
+            {from-version: [1], from: /net/a, to: /net/b}       | must be a version
+            {from-version: 1.0.0, from: /net/mtu, to: /net/b}   | is moved twice
+            {from-version: 1.0.0, from: /net/mtu2, to: /net/b}  | has no configuration node
+            """)
+    void faultOfAMoveHasFileAndLine(String item, String cause) throws IOException {
+        answer(
+                COMMIT + "?dry-run=true",
+                409,
+                "{'detail':'the migration from nets 1.0.0 to nets 2.0.0 is wrong: nets 1.0.0 has no configuration node mtu2 of /net/mtu2'}");
+        Files.writeString(
+                service.resolve("migration.yaml"), "- {from-version: 1.0.0, from: /net/mtu, to: /net/size}\n- " + item);
+        assertThat(run("add " + service).err()).contains("migration.yaml, line 2: ", cause);
     }
 
     @Test
