@@ -33,6 +33,8 @@ export class EditsTable {
   /** What the two sides are called. */
   readonly before = input('Before');
   readonly after = input('After');
+  /** What the second side says where it has no value. */
+  readonly absent = input('deleted');
   readonly undo = output<Edit>();
 
   protected readonly known = resource({ params: () => this.edits(), loader: ({ params }) => this.read(params) });

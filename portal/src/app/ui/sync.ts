@@ -8,6 +8,7 @@ export const SYNC_WORDS: Record<SyncState, { tone: Tone; text: string }> = {
   drifted: { tone: 'waiting', text: 'changed at the backend' },
   pending: { tone: 'waiting', text: 'being applied' },
   'not-verified': { tone: 'waiting', text: 'not verified' },
+  held: { tone: 'bad', text: 'held after a restore' },
   refused: { tone: 'bad', text: 'refused' },
   unreachable: { tone: 'waiting', text: 'waiting for a connection' },
 };

@@ -34,6 +34,7 @@ const WORDS: Record<NonNullable<SystemState['status']>, { tone: Tone; text: stri
 const HEADINGS: Partial<Record<string, string>> = {
   refused: 'It refuses the configuration',
   drifted: 'It differs from the configuration',
+  held: 'It gets no changes',
   'not-verified': 'It is not known whether it has the configuration',
 };
 
@@ -106,7 +107,8 @@ export class BackendPage {
       })
       .sort((a, b) => a.name.localeCompare(b.name)),
   );
-  protected readonly consequence = computed(() => CONSEQUENCES[this.connection().drift ?? 'correct']);
+  protected readonly isHeld = computed(() => this.shown()?.state?.sync === 'held');
+  protected readonly consequence = computed(() => CONSEQUENCES[this.isHeld() ? 'report' : (this.connection().drift ?? 'correct')]);
   protected readonly pace = computed(() => {
     const seconds = this.connection()['drift-interval'] ?? 300;
     return seconds % 60 ? `every ${seconds} seconds` : seconds === 60 ? 'every minute' : `every ${seconds / 60} minutes`;

@@ -126,6 +126,9 @@ paths:
       x-cacheable: true
       tags: [targets]
       summary: Give a backend its configuration again
+      description: That ends a hold after a restore.
+      parameters:
+        - &free-values {name: free-values, in: query, description: Lets pools hand out again the values that the backend used at a restore., schema: {type: boolean}}
       responses:
         <<: *read-one
         '202':
@@ -220,6 +223,62 @@ paths:
                 properties:
                   progress: {type: string, description: 'A line for people. Empty if no import is being read, or the backend does not tell.'}
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/drift:
+    get:
+      operationId: compareSelected
+      x-right: known
+      tags: [targets]
+      summary: Compare the backends of the targets that a selector matches
+      description: A request does one page of the targets, and leaves out those without a backend. `selector` is required.
+      parameters:
+        - {$ref: '#/components/parameters/selector'}
+        - &backends-limit {name: limit, in: query, description: How many targets this request does., schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+        - &backends-after {name: after, in: query, description: The `next` of the page before., schema: {type: string}}
+      responses: &backend-outcomes
+        <<: *read-one
+        '200':
+          description: The outcome of each target of the page.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/BackendOutcomes'}}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/drift/correct:
+    post:
+      operationId: correctSelected
+      x-right: known
+      tags: [targets]
+      summary: Give the backends of the targets that a selector matches their configuration again
+      description: &by-pages A request does one page. The first page is refused unless you may change all of every selected target.
+      parameters: [{$ref: '#/components/parameters/selector'}, *backends-limit, *backends-after, *free-values]
+      responses: *backend-outcomes
+  /api/v1/drift/adopt:
+    post:
+      operationId: adoptSelected
+      x-right: known
+      tags: [targets]
+      summary: Adopt the drift of the targets that a selector matches, in one transaction for each
+      description: *by-pages
+      parameters:
+        - {$ref: '#/components/parameters/selector'}
+        - *backends-limit
+        - *backends-after
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+      responses: *backend-outcomes
+  /api/v1/import:
+    post:
+      operationId: importSelected
+      x-right: known
+      tags: [targets]
+      summary: Import the backends of the targets that a selector matches, in one transaction for each
+      description: *by-pages
+      parameters:
+        - {$ref: '#/components/parameters/selector'}
+        - *backends-limit
+        - *backends-after
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - *import-backend
+      responses: *backend-outcomes
   /api/v1/targets/{target}/url:
     parameters: [{$ref: '#/components/parameters/target'}]
     get:
@@ -651,7 +710,7 @@ components:
               applied-revision: {type: string}
               last-error: {type: string}
         connection: {type: string, enum: [none, connecting, connected]}
-        sync: {type: string, enum: [none, in-sync, drifted, pending, refused, unreachable, not-verified]}
+        sync: {type: string, enum: [none, in-sync, drifted, pending, refused, unreachable, not-verified, held]}
         intended-revision: {type: string}
         applied-revision: {type: string}
         last-error: {type: string}
@@ -728,6 +787,24 @@ components:
           type: array
           description: 'The paths that could not be compared: the device does not show them, or their values cannot be read. At most 1,000.'
           items: {type: string}
+    BackendOutcomes:
+      type: object
+      required: [targets, total]
+      properties:
+        targets:
+          type: array
+          items:
+            title: BackendOutcome
+            type: object
+            required: [target, outcome]
+            properties:
+              target: {type: string}
+              outcome: {type: string, enum: [same, differs, unknown, correcting, committed, would-change, unchanged, failed]}
+              message: {type: string, description: 'Why it failed, or what was left out.'}
+              transaction: {type: integer, format: int64}
+              drift: {$ref: '#/components/schemas/Drift'}
+        total: {type: integer, description: How many targets all pages have.}
+        next: {type: string, description: 'The `after` of the next page; absent on the last one.'}
     PickList:
       type: object
       required: [values, more]

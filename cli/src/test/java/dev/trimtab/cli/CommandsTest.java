@@ -331,6 +331,36 @@ class CommandsTest {
     }
 
     @Test
+    void driftOfManyTargetsIsReadInPagesAndGrouped() {
+        String differs =
+                "{'target':'%s','outcome':'differs','drift':{'known':true,'edits':[{'path':'/mtu','before':9000,'after':1500}]}}";
+        server.answer(
+                        "GET /api/v1/drift?selector=a",
+                        200,
+                        ("{'total':3,'next':'r1','targets':[" + differs.formatted("r1") + "]}").replace('\'', '"'))
+                .answer(
+                        "GET /api/v1/drift?after=r1&selector=a",
+                        200,
+                        ("{'total':3,'targets':[" + differs.formatted("r2") + ",{'target':'r3','outcome':'unknown'}]}")
+                                .replace('\'', '"'));
+
+        var run = place.run("drift", "-l", "a");
+
+        assertThat(run.out()).isEqualTo("""
+            PATH  BACKEND HAS  INTENDED  TARGETS
+            /mtu  9000         1500      2: r1, r2
+
+            OUTCOME  REMARK              TARGETS
+            differs                      2: r1, r2
+            unknown  see 'targets NAME'  1: r3
+            """);
+        assertThat(run.err()).contains("1 of 3 targets");
+        assertThat(run.code()).isEqualTo(3);
+        assertThat(place.run("drift", "r1", "-l", "a").err()).contains("exclude each other");
+        assertThat(place.run("drift").code()).isEqualTo(2);
+    }
+
+    @Test
     void accountingListsWhatIsNotInEffectAndOnRequestWhatIsNotNeeded() {
         String remarks = """
             {"known": true, "remarks": [{"path": "/mbr", "status": "differs", "reason": "One meter.", "enforced": "no limit"},

@@ -2,6 +2,7 @@ package dev.trimtab.cli.common;
 
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.targets.TargetListDto;
 import dev.trimtab.contract.targets.TargetsApi;
 import java.util.Set;
@@ -19,6 +20,14 @@ public final class SelectorOption {
 
     public boolean isGiven() {
         return text != null;
+    }
+
+    /** Refuses a selector together with the name of a target, and neither of them. */
+    public void requireThisOr(String target) {
+        if (isGiven() != target.isEmpty()) {
+            throw new WrongInputException(
+                    isGiven() ? "a TARGET and --selector exclude each other" : "name a TARGET, or give --selector");
+        }
     }
 
     /** Null if it is not given. */

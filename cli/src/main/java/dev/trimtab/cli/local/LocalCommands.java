@@ -1,6 +1,7 @@
 package dev.trimtab.cli.local;
 
 import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Syntax;
 import dev.trimtab.cli.grammar.TopCommand;
@@ -15,7 +16,7 @@ public final class LocalCommands {
         return List.of(
                 Job.START.command(1, "demo", _ -> new DemoCommand()),
                 Job.START.command(2, "up", _ -> up()),
-                Job.OPERATE.command(2, "restore", _ -> restore()),
+                Job.OPERATE.command(2, "restore", LocalCommands::restore),
                 Job.OPERATE.command(3, "cluster", _ -> ClusterCommands.cluster()),
                 Job.OPERATE.command(4, "reset-password", _ -> resetPassword()),
                 Job.OPERATE.command(
@@ -43,13 +44,26 @@ public final class LocalCommands {
         return up;
     }
 
-    private static Syntax restore() {
+    private static Syntax restore(Terminal terminal) {
         var restore = new Syntax("restore");
         restore.describe("Unpacks a backup into the empty data folder of a stopped server.\n"
                 + "The settings name the data folder, and the key file of the server that the backup was taken of.");
         var settings = restore.options(new SettingsOption());
         var backup = restore.argument("FILE", "the backup");
-        restore.executes(() -> settings.run("restore", backup.get()));
+        var way = restore.oneOf(
+                "--hold",
+                "sends nothing to a backend that differs, until you adopt or correct it; the default at a terminal",
+                "--no-hold",
+                "gives every backend the configuration of the backup");
+        restore.executes(() -> {
+            if (way.get().isEmpty() && !terminal.isInteractive()) {
+                terminal.warn(
+                        "the server will take every backend back to the time of the backup; give --hold, or --no-hold if you want that");
+            }
+            boolean holds =
+                    way.get().isEmpty() ? terminal.isInteractive() : way.get().equals("--hold");
+            return holds ? settings.run("restore", "--hold", backup.get()) : settings.run("restore", backup.get());
+        });
         return restore;
     }
 

@@ -7,6 +7,7 @@ import dev.trimtab.cli.common.ApprovalOption;
 import dev.trimtab.cli.common.DeviceAddress;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.cli.text.ChangeText;
@@ -47,8 +48,11 @@ public final class ImportCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Parameters(index = "0", paramLabel = "TARGET", description = "the target's name")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "TARGET", description = "the target's name")
     private String target = "";
+
+    @Mixin
+    private final SelectorOption selector = new SelectorOption();
 
     @Option(names = "--address", paramLabel = "HOST", description = "where the device is, for a new target")
     private String address = "";
@@ -104,7 +108,18 @@ public final class ImportCommand implements Callable<Integer> {
         if (netconf && address.isEmpty()) {
             throw new WrongInputException("--netconf is for a new target, and needs --address");
         }
+        selector.requireThisOr(target);
+        if (selector.isGiven()
+                && (waits || !(address + model + credentials + profile).isEmpty() || port != 0 || plain)) {
+            throw new WrongInputException("--selector takes neither --wait nor the settings of a new target");
+        }
         try (ApiClient api = server.connect()) {
+            if (selector.isGiven()) {
+                var call = Call.of(TargetsApi.IMPORT_SELECTED)
+                        .filter("backend", backend)
+                        .filter("dry-run", dryRun ? "true" : "");
+                return new SelectedBackends(terminal, output).run(api, selector.addTo(approval.addTo(call)));
+            }
             if (!address.isEmpty()) {
                 Call.of(TargetsApi.ADD_TARGET).body(settings()).json(api);
             }

@@ -13,6 +13,7 @@ import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.targets.AccountingDto;
+import dev.trimtab.contract.targets.BackendOutcomesDto;
 import dev.trimtab.contract.targets.DriftDto;
 import dev.trimtab.contract.targets.RemarkDto;
 import dev.trimtab.contract.targets.TargetDto;
@@ -110,26 +111,43 @@ public final class TargetCommands {
 
     public static void drift(Declaration drift) {
         drift.describe("Shows where a target's backend differs from the configuration, and settles it.");
-        var target = drift.argument("TARGET", "the target's name");
+        var target = drift.optionalArgument("TARGET", "the target's name", "");
+        var selector = drift.options(new SelectorOption());
         var way = drift.oneOf(
                 "--correct",
-                "gives the backend the configuration again",
+                "gives the backend the configuration again, and ends a hold after a restore",
                 "--adopt",
                 "makes what the backend has the configuration");
+        var frees = drift.flag(
+                "--free-values", "with --correct: lets pools hand out again what the backend used at a restore");
         var approval = drift.options(new ApprovalOption());
         drift.reword("--request-approval", "if --adopt needs a second person, asks for that approval; see 'approvals'");
 
         OutputOptions output = drift.output();
         drift.runs(api -> {
             String name = target.get();
+            selector.requireThisOr(name);
+            if (approval.isGiven() && !way.get().equals("--adopt")) {
+                throw new WrongInputException("--request-approval needs --adopt");
+            }
+            if (frees.get() && !way.get().equals("--correct")) {
+                throw new WrongInputException("--free-values needs --correct");
+            }
+            String freeing = frees.get() ? "true" : "";
+            if (selector.isGiven()) {
+                Call<Void, BackendOutcomesDto> call = switch (way.get()) {
+                    case "--adopt" -> approval.addTo(Call.of(TargetsApi.ADOPT_SELECTED));
+                    case "--correct" -> Call.of(TargetsApi.CORRECT_SELECTED).filter("free-values", freeing);
+                    default -> Call.of(TargetsApi.COMPARE_SELECTED);
+                };
+                return new SelectedBackends(drift.terminal(), output).run(api, selector.addTo(call));
+            }
             if (way.get().equals("--adopt")) {
                 output.print(api, approval.addTo(Call.of(TargetsApi.ADOPT_DRIFT, name)), ChangeText::committed);
-            } else if (approval.isGiven()) {
-                throw new WrongInputException("--request-approval needs --adopt");
             } else if (way.get().equals("--correct")) {
                 output.print(
                         api,
-                        Call.of(TargetsApi.CORRECT_DRIFT, name),
+                        Call.of(TargetsApi.CORRECT_DRIFT, name).filter("free-values", freeing),
                         _ -> Lines.of("the backend of {} gets the configuration again", name));
             } else {
                 DriftDto found = output.print(api, Call.of(TargetsApi.GET_DRIFT, name), one -> differences(one, name));
@@ -146,7 +164,7 @@ public final class TargetCommands {
     private static List<String> differences(DriftDto drift, String target) {
         if (!drift.known()) {
             return Lines.of(
-                    "not known now: the backend is being changed, has refused a change, cannot be reached or does not tell what it has; see 'targets {}'",
+                    "not known now: the backend is being changed, has refused a change, is an adapter that is held, cannot be reached or does not tell what it has; see 'targets {}'",
                     target);
         }
         var lines = new Lines();

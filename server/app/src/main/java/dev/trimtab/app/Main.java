@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 public final class Main {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
-    private static final String ARGUMENTS = "[restore FILE | reset-password [USER] | --version] [--config FILE]";
+    private static final String ARGUMENTS =
+            "[restore [--hold] FILE | reset-password [USER] | --version] [--config FILE]";
 
     private Main() {}
 
@@ -40,8 +41,8 @@ public final class Main {
                     .text());
         } else if (command.equals("cluster") && words.size() >= 5) {
             System.exit(ClusterCommand.run(words.subList(1, words.size()), file, warn));
-        } else if (command.equals("restore") && words.size() == 2) {
-            System.exit(Restore.run(Path.of(words.getLast()), config));
+        } else if (command.equals("restore") && words.size() == (words.indexOf("--hold") == 1 ? 3 : 2)) {
+            System.exit(Restore.run(Path.of(words.getLast()), words.size() == 3, config));
         } else if (command.equals("reset-password")
                 && words.size() <= 2
                 && !words.getLast().startsWith("-")) {

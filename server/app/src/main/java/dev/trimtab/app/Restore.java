@@ -12,12 +12,16 @@ final class Restore {
     private Restore() {}
 
     /** Gives the exit code. */
-    static int run(Path backup, Supplier<ServerConfig> settings) {
+    static int run(Path backup, boolean holds, Supplier<ServerConfig> settings) {
         try {
             ServerConfig config = settings.get();
-            new BackupFile(backup).restore(config.data(), config.dataKey().read());
+            new BackupFile(backup).restore(config.data(), config.dataKey().read(), holds);
             System.out.println("trimtab: restored into " + config.data().toAbsolutePath()
                     + "; users have the passwords of the backup");
+            if (holds) {
+                System.out.println(
+                        "trimtab: a backend that differs will get nothing. When the server runs, see \"trimtab drift -l '*'\"");
+            }
             return 0;
         } catch (StartException | IOException e) {
             System.err.println("trimtab: nothing was restored: " + e.getMessage());

@@ -17,6 +17,7 @@ import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.feed.ModelReport;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.transaction.Canonicalization;
@@ -30,6 +31,8 @@ import dev.trimtab.store.backup.Backups;
 import dev.trimtab.store.backup.ScheduledBackups;
 import dev.trimtab.store.raft.RaftConfigStore;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -184,6 +187,11 @@ final class Services implements AutoCloseable {
         Canonicalization.ofLoading(transactions, targets, say).ifPresent(this::supervise);
         Canonicalization.run(transactions, targets, say);
         supervise(transactions.confirmedCommits().timer());
+        Path hold = config.data().resolve(BackupFile.HOLD);
+        if (Files.exists(hold)) {
+            southbound.holdAll();
+            Files.delete(hold);
+        }
         parts.keep(southbound)
                 .start(
                         standby.supervisor(),

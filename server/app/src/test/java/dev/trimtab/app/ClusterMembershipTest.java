@@ -269,7 +269,7 @@ class ClusterMembershipTest {
                 empty(cluster, node);
             }
 
-            assertThat(Restore.run(backup, () -> ServerConfig.parse(cluster.settings(2))))
+            assertThat(Restore.run(backup, false, () -> ServerConfig.parse(cluster.settings(2))))
                     .isZero();
             cluster.start(1);
             cluster.start(2);

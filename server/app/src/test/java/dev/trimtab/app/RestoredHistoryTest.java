@@ -77,7 +77,8 @@ class RestoredHistoryTest {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            assertThat(Restore.run(folder.resolve("backup"), () -> ServerConfig.parse(RunningServer.settings(folder))))
+            assertThat(Restore.run(
+                            folder.resolve("backup"), false, () -> ServerConfig.parse(RunningServer.settings(folder))))
                     .isZero();
         });
     }

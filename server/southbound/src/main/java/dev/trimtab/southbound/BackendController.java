@@ -29,6 +29,8 @@ import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.drift.Intact;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
 import dev.trimtab.southbound.reconcile.EffectQuery;
@@ -70,6 +72,7 @@ final class BackendController implements Controller {
     private final Backlog backlog = new Backlog();
     private final LateSets lateSets;
     private final Pacer.Turn turn;
+    private final Hold hold;
     private volatile @Nullable DriftWatch watch;
     private volatile @Nullable Previewer previewer;
 
@@ -85,6 +88,7 @@ final class BackendController implements Controller {
             RevisionMarks marks,
 
             UnrestoredTargets unrestored,
+            Holds holds,
 
             Telemetry telemetry,
             Adoption adoption,
@@ -103,6 +107,7 @@ final class BackendController implements Controller {
         this.turn = shared.resyncs().turn();
         this.report = new StateReport(state, name, shared.clock());
         this.accounting = new Accounting(report);
+        this.hold = shared.holds().of(id, report, turn);
         this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
     }
 
@@ -202,6 +207,13 @@ final class BackendController implements Controller {
         return Optional.ofNullable(watch);
     }
 
+    /** Gives the backend its configuration again, also if it is held. */
+    void correct(boolean freesValues) {
+        watch().ifPresent(DriftWatch::correct);
+        hold.release(freesValues);
+        backlog.signal();
+    }
+
     /** Takes back what it has reported: its settings count no more. */
     void withdraw() {
         report.withdraw();
@@ -265,7 +277,7 @@ final class BackendController implements Controller {
             return;
         }
         Backend backend = connect();
-        var drift = new DriftWatch(context, backend, backlog, shared.adoption());
+        var drift = new DriftWatch(context, backend, backlog, shared.adoption(), hold);
         watch = drift;
         previewer =
                 new Previewer(id.name(), backend, held, shared.store().jumps().revisions(id.target()), context.prior());
@@ -276,11 +288,12 @@ final class BackendController implements Controller {
             drift.applied();
         };
         try {
-            if (isRestored) {
+            if (!isRestored) {
+                turn.end();
+                new UnrestoredBackend(context, backend, backlog).run();
+            } else if (hold.awaitRelease(context, backend, backlog, drift::look)) {
                 var resync = new Resync(context, backend, term, turn, given -> Intact.isOn(backend, given, context));
                 new Reconciler(context, backend, backlog, setAside, resync, onApplied, drift::look).run();
-            } else {
-                new UnrestoredBackend(context, backend, backlog).run();
             }
         } finally {
             driftCheck.cancel();

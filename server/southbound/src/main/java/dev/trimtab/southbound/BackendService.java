@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -139,18 +139,20 @@ public final class BackendService {
     }
 
     /** Gives the backends the configuration again. That changes no configuration, but needs the right to change all of it. */
-    public void correct(Principal principal, TargetId target) {
+    public void correct(Principal principal, TargetId target, boolean freesValues) {
         requireChangeOfAll(principal, target);
         requireBackend(target);
-        backends.correct(target);
+        backends.correct(target, freesValues);
     }
 
     /**
      * A change that the caller commits as any other.
      *
      * @param comment for a caller who gives none
+     * @param remark what is not taken over; empty if all is
      */
-    public record Takeover(List<Operation> operations, Map<TargetId, Revision> expected, String comment) {}
+    public record Takeover(
+            List<Operation> operations, Map<TargetId, Revision> expected, String comment, String remark) {}
 
     /** The change that makes the drift the configuration. Secrets that the caller may not see are taken over too. */
     public Takeover adoption(Principal principal, TargetId target) {
@@ -163,7 +165,8 @@ public final class BackendService {
         return new Takeover(
                 drift.adoption(visible.view().snapshot(), edits),
                 Map.of(target, visible.revision()),
-                "taken over from the backend");
+                "taken over from the backend",
+                drift.notAdopted(edits));
     }
 
     /**
@@ -188,22 +191,26 @@ public final class BackendService {
      *
      * @param commit commits the change, or throws. An adapter takes nothing over after a failure or a dry run
      */
-    public void importing(
-            Principal principal, TargetId target, String backend, boolean isDryRun, Consumer<Takeover> commit) {
+    public <T> T importing(
+            Principal principal, TargetId target, String backend, boolean isDryRun, Function<Takeover, T> commit) {
         DeviceConfiguration found = read(requireChangeOfAll(principal, target), backend);
         var value = new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true);
         Revision basis = found.basis();
         var change = new Takeover(
                 List.of(new Operation.Replace(target, Path.ROOT, value)),
                 basis == null ? Map.of() : Map.of(target, basis),
-                "imported from the backend");
+                "imported from the backend",
+                found.foreign().isEmpty()
+                        ? ""
+                        : "nodes that do not fit the model stay on the backend: "
+                                + found.foreign().size());
         if (isDryRun) {
-            commit.accept(change);
-            return;
+            return commit.apply(change);
         }
         backends.prepareImport(target, backend, found.json());
+        T result;
         try {
-            commit.accept(change);
+            result = commit.apply(change);
         } catch (FailureException e) {
             boolean awaitsApproval = e.failure() instanceof Failure.ApprovalRequired required
                     && !required.request().isEmpty();
@@ -213,6 +220,7 @@ public final class BackendService {
             throw e;
         }
         backends.imported(target);
+        return result;
     }
 
     private DeviceConfiguration read(VisibleTarget target, String backend) {
@@ -226,12 +234,16 @@ public final class BackendService {
         return backends.importProgress(target, backend);
     }
 
-    private VisibleTarget requireChangeOfAll(Principal principal, TargetId target) {
+    public VisibleTarget requireChangeOfAll(Principal principal, TargetId target) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         if (!reads.mayChangeAll(principal, target)) {
             throw new Failure.Denied(principal.subject() + " may not change all of target " + target).asException();
         }
         return visible;
+    }
+
+    public boolean drives(TargetId target) {
+        return backends.drives(target);
     }
 
     private void requireBackend(TargetId target) {

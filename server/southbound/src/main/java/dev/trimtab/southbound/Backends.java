@@ -27,8 +27,12 @@ public interface Backends {
     /** Compares what the target's backends have with what they were given: the first that differs. Empty where that cannot be known now. */
     Optional<Drift> drift(TargetId target);
 
-    /** Gives the target's backends their configuration again, whatever they have. */
-    void correct(TargetId target);
+    /**
+     * Gives the target's backends their configuration again, whatever they have, and ends their holds.
+     *
+     * @param freesValues whether pools may hand out again what these backends used at a restore
+     */
+    void correct(TargetId target, boolean freesValues);
 
     /**
      * All that one backend has configured.

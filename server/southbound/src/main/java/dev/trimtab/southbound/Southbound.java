@@ -7,6 +7,7 @@ import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
@@ -14,6 +15,7 @@ import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;
+import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.RevisionMarks;
@@ -30,6 +32,7 @@ import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.DeviceConfiguration;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.reconcile.Mastership;
 import dev.trimtab.southbound.reconcile.Releases;
 import dev.trimtab.southbound.reconcile.Results;
@@ -79,6 +82,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final SentRevisionsByBackend holdings;
     private final Releases releases;
     private final UnrestoredTargets unrestored;
+    private final Holds holds;
     private final BackendControllers controllers;
 
     /** The controllers that all targets share, the last one started first. */
@@ -113,12 +117,20 @@ public final class Southbound implements Backends, AutoCloseable {
         this.holdings = new SentRevisionsByBackend(store, targets);
         this.controllers = new BackendControllers(targets, reports);
         this.releases = new Releases(store, targets, connector, mastership, controllers::retryAt);
+        this.holds = new Holds(store);
         this.unrestored = new UnrestoredTargets(store, controllers::restart);
     }
 
     /** The targets whose backends get nothing. */
     public UnrestoredTargets unrestored() {
         return unrestored;
+    }
+
+    /** Holds every backend, after a restore. Called before {@link #start}. */
+    public void holdAll() {
+        holds.begin(targets.matching(Selector.parse("*")).stream()
+                .flatMap(target -> targets.backends(target).stream().map(name -> new BackendId(target, name)))
+                .toList());
     }
 
     /** Starts without an observer, and without leaves that the environment owns. */
@@ -137,6 +149,7 @@ public final class Southbound implements Backends, AutoCloseable {
             ApplyObserver observer,
             BiPredicate<TargetId, Path> environment) {
         transactions.extend(CommitPorts.of(new BackendEffects(targets, controllers::of)));
+        transactions.avoid(holds);
         shared.push(supervisor.start(reports));
         shared.push(supervisor.start(results));
         // Before any reconciler reads a tree, so that none misses a change.
@@ -156,6 +169,7 @@ public final class Southbound implements Backends, AutoCloseable {
                 releases,
                 new RevisionMarks(store, targets),
                 unrestored,
+                holds,
                 Telemetry.of(initialSync, reportedLeavesMax),
                 adoption,
                 environment,
@@ -192,8 +206,8 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public void correct(TargetId target) {
-        controllers.of(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::correct));
+    public void correct(TargetId target, boolean freesValues) {
+        controllers.of(target).forEach(backend -> backend.correct(freesValues));
     }
 
     @Override

@@ -213,7 +213,7 @@ class DriftWatchTest {
         assertThat(compare()).hasSize(1);
         assertThat(sync()).isEqualTo("\"drifted\"");
 
-        southbound.correct(LEAF);
+        southbound.correct(LEAF, false);
         await().until(() -> sync().equals("\"in-sync\""));
     }
 

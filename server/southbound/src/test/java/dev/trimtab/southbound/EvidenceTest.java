@@ -107,7 +107,7 @@ class EvidenceTest {
         southbound.compare(LEAF);
 
         awaitState("not-verified", "lost its configuration");
-        southbound.correct(LEAF);
+        southbound.correct(LEAF, false);
         awaitState("in-sync");
         assertThat(device.configuration()).contains("p1");
     }
@@ -160,7 +160,7 @@ class EvidenceTest {
                                 () -> southbound.drift(LEAF),
                                 found -> found.filter(one -> one.count() == 2).isPresent()))
                 .isPresent();
-        southbound.correct(LEAF);
+        southbound.correct(LEAF, false);
         awaitState("\"in-sync\"");
         assertThat(device.configuration()).contains(reversed, "[\"y\",\"x\"]");
     }
@@ -212,7 +212,7 @@ class EvidenceTest {
         int sent = device.changes().size();
         device.reset();
 
-        southbound.correct(LEAF);
+        southbound.correct(LEAF, false);
 
         await().atMost(LONG).until(() -> device.configuration().contains("\"r299\""));
         assertThat(rules(device.configuration())).hasSize(300).isEqualTo(rules(whole));

@@ -170,7 +170,7 @@ class ReadBackTest {
         restart();
         assertThat(paths(compare().edits())).containsExactly(deleted);
         assertThat(compare().additions()).isEmpty();
-        southbound.correct(ROUTER);
+        southbound.correct(ROUTER, false);
         await().atMost(LONG).until(() -> compare().edits().isEmpty());
         assertThat(device().at(deleted)).isEmpty();
     }
@@ -185,7 +185,7 @@ class ReadBackTest {
         device().habit = _ -> {};
         device().configure(ANN + "/uid", "7");
 
-        southbound.correct(ROUTER);
+        southbound.correct(ROUTER, false);
 
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(device().at(ANN)).contains("7").doesNotContain("shell"));
@@ -212,7 +212,7 @@ class ReadBackTest {
 
         assertThat(outcome(update(ANN + "/password", "'next'")).status()).isEqualTo(expected);
 
-        southbound.correct(ROUTER);
+        southbound.correct(ROUTER, false);
         outcome(update("/login/banner", "'after the correction'"));
         assertThat(compare().edits()).hasSize(expected == Status.DIFFERS ? 1 : 0);
     }
@@ -416,7 +416,7 @@ class ReadBackTest {
         assertThat(compare().edits()).isEmpty();
         restart();
         outcome(update("/login/banner", "'hello'"));
-        southbound.correct(ROUTER);
+        southbound.correct(ROUTER, false);
         outcome(update("/login/banner", "'again'"));
 
         assertThat(compare().edits()).isEmpty();
@@ -432,7 +432,7 @@ class ReadBackTest {
         device().configure(ANN + "/password", "\"#theirs\"");
 
         assertThat(paths(compare().edits())).containsExactly(ANN + "/password");
-        southbound.correct(ROUTER);
+        southbound.correct(ROUTER, false);
         await().atMost(LONG).until(() -> compare().edits().isEmpty());
         assertThat(device().at(ANN + "/password")).isEqualTo("\"#2\"");
     }
@@ -583,7 +583,7 @@ class ReadBackTest {
         outcome(update("/login/banner", "'hello'"));
         assertThat(device().at("/acl")).as("only a correction deletes").contains("all");
 
-        southbound.correct(ROUTER);
+        southbound.correct(ROUTER, false);
 
         await().atMost(LONG).until(() -> compare().edits().isEmpty());
         assertThat(device().at("/acl")).doesNotContain("all").contains("deny");

@@ -25,6 +25,7 @@ import dev.trimtab.api.rest.target.AccountingResource;
 import dev.trimtab.api.rest.target.AuthorityResource;
 import dev.trimtab.api.rest.target.DriftResource;
 import dev.trimtab.api.rest.target.ImportResource;
+import dev.trimtab.api.rest.target.SelectedBackendsResource;
 import dev.trimtab.api.rest.target.TargetResource;
 import dev.trimtab.api.rest.transaction.ApproverWarnings;
 import dev.trimtab.api.rest.transaction.ChangeRequestResource;
@@ -176,6 +177,12 @@ final class CoreRoutes {
         routes.answer(TargetsApi.GET_DRIFT, drift::get);
         routes.answer(TargetsApi.CORRECT_DRIFT, drift::correct);
         routes.handle(TargetsApi.ADOPT_DRIFT, drift::adopt);
+        var selected =
+                new SelectedBackendsResource(services.kernel().reads(), services.backendService(), drift, changes);
+        routes.answer(TargetsApi.COMPARE_SELECTED, selected::compare);
+        routes.answer(TargetsApi.CORRECT_SELECTED, selected::correct);
+        routes.answer(TargetsApi.ADOPT_SELECTED, selected::adopt);
+        routes.answer(TargetsApi.IMPORT_SELECTED, selected::importAll);
         var imports = new ImportResource(services.backendService(), changes);
         routes.answer(TargetsApi.PREVIEW_IMPORT, imports::preview);
         routes.handle(TargetsApi.IMPORT_CONFIGURATION, imports::commit);

@@ -308,7 +308,7 @@ public final class RestFixture implements AutoCloseable {
         }
 
         @Override
-        public void correct(TargetId target) {
+        public void correct(TargetId target, boolean freesValues) {
             corrected.add(target);
         }
 

@@ -49,13 +49,10 @@ final class DeviceSteps implements Steps {
                         "import",
                         step -> world.platform()
                                 .backendService()
-                                .importing(
-                                        World.ANN,
-                                        step.target(),
-                                        "",
-                                        false,
-                                        change ->
-                                                world.commit(change.operations().toArray(Operation[]::new))))
+                                .importing(World.ANN, step.target(), "", false, change -> {
+                                    world.commit(change.operations().toArray(Operation[]::new));
+                                    return change;
+                                }))
                 .draw("import $device", "set $instance $order ; import $device");
         verbs.verb("expect-device", this::expect);
     }

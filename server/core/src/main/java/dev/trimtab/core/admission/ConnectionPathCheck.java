@@ -2,6 +2,7 @@ package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -29,6 +30,12 @@ final class ConnectionPathCheck implements AdmissionCheck {
                             one.telemetry().paths()))
                     .flatMap(List::stream)
                     .toList();
+            target.backends().values().stream()
+                    .map(ConnectionSettings::drift)
+                    .filter(drift -> !drift.readsBack())
+                    .flatMap(drift -> drift.hashedPaths().stream())
+                    .forEach(
+                            path -> violations.add(violation(target, path, "is a hashed-path, which needs read-back")));
             Optional<LoadedModel> model = paths.isEmpty() ? Optional.empty() : write.model(target.target());
             for (RulePattern path : paths) {
                 if (path.path().hasWildcard()) {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.TreeDraft;
@@ -9,7 +10,9 @@ import dev.trimtab.engine.validation.ServedModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -29,9 +32,14 @@ final class Allocations {
      * The writes that follow the steps; none if no step is an allocation.
      *
      * @param changes makes the steps in a draft
+     * @param used see {@link UsedValues}
      */
     static List<Step> resolve(
-            WorkingTree.BaseSnapshot baseSnapshot, List<Step> steps, Consumer<TreeDraft> changes, Mistakes mistakes)
+            WorkingTree.BaseSnapshot baseSnapshot,
+            List<Step> steps,
+            Consumer<TreeDraft> changes,
+            Supplier<Set<String>> used,
+            Mistakes mistakes)
             throws DataValidationFailedException {
         if (steps.stream().noneMatch(Step.Allocate.class::isInstance)) {
             return List.of();
@@ -48,7 +56,8 @@ final class Allocations {
                 served,
                 root,
                 served.validator().follow(baseSnapshot.indexes(), tip),
-                tip.getRootNode().dataBefore());
+                tip.getRootNode().dataBefore(),
+                Suppliers.memoize(used::get));
         Payload written = Payload.of(steps);
         List<Step> writes = new ArrayList<>();
         for (Step step : steps) {

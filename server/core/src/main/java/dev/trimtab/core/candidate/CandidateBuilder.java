@@ -188,7 +188,8 @@ public final class CandidateBuilder {
         plugins.find(tree.served().model().id()).ifPresent(Plugin::requireAvailable);
         List<Step> own = steps(tree, operations);
         mistakes.failIfAny(tree.target());
-        var draft = new TargetDraft(tree.baseSnapshot(), targets.migrating(tree.target()), own, mistakes);
+        var draft = new TargetDraft(
+                tree.baseSnapshot(), targets.migrating(tree.target()), own, trees.usedValues(), mistakes);
         drafts.put(tree.target(), draft);
         return draft;
     }

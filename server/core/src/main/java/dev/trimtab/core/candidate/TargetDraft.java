@@ -1,5 +1,6 @@
 package dev.trimtab.core.candidate;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
@@ -9,12 +10,16 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.KeptSecrets;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
@@ -27,6 +32,11 @@ public final class TargetDraft {
     private final LoadedModel model;
     private final Optional<CatalogChanges.Migrating> migration;
     private final Mistakes mistakes;
+    private final UsedValues usedValues;
+
+    /** The targets whose backends may get an allocated value. */
+    private final Set<TargetId> recipients = new HashSet<>();
+
     private List<Step> steps;
     private Consumer<TreeDraft> output = _ -> {};
     private @Nullable List<Step> withAllocations;
@@ -37,12 +47,14 @@ public final class TargetDraft {
             WorkingTree.BaseSnapshot baseSnapshot,
             Optional<CatalogChanges.Migrating> migration,
             List<Step> steps,
+            UsedValues usedValues,
             Mistakes mistakes) {
         this.baseSnapshot = baseSnapshot;
         this.model = baseSnapshot.tree().served().model();
         this.migration = migration;
         this.steps = steps;
         this.mistakes = mistakes;
+        this.usedValues = usedValues;
     }
 
     WorkingTree.BaseSnapshot baseSnapshot() {
@@ -57,8 +69,9 @@ public final class TargetDraft {
         return steps;
     }
 
-    /** Adds allocations, as if the command had them. */
-    public void allocate(List<Operation> allocations) {
+    /** Adds allocations, as if the command had them. The values may be rendered into {@code others}. */
+    public void allocate(List<Operation> allocations, Set<TargetId> others) {
+        recipients.addAll(others);
         steps = Stream.concat(steps.stream(), Step.decode(model, baseSnapshot.root(), allocations, mistakes).stream())
                 .toList();
         withAllocations = null;
@@ -132,7 +145,9 @@ public final class TargetDraft {
     private List<Step> withAllocations() throws DataValidationFailedException {
         if (withAllocations == null) {
             List<Step> all = new ArrayList<>(steps);
-            all.addAll(Allocations.resolve(baseSnapshot, steps, draft -> change(steps, draft), mistakes));
+            Supplier<Set<String>> used = () -> usedValues.at(
+                    Sets.union(recipients, Set.of(baseSnapshot.tree().target())));
+            all.addAll(Allocations.resolve(baseSnapshot, steps, draft -> change(steps, draft), used, mistakes));
             withAllocations = all;
         }
         return withAllocations;

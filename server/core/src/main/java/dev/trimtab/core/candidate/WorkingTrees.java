@@ -30,6 +30,7 @@ public final class WorkingTrees {
     private final Jumps jumps;
     private final RenderStates renderStates;
     private volatile long term;
+    private volatile UsedValues usedValues = UsedValues.NONE;
 
     public WorkingTrees(Jumps jumps, Supplier<Optional<Renderer>> renderer) {
         this.jumps = jumps;
@@ -39,6 +40,15 @@ public final class WorkingTrees {
     private WorkingTrees(WorkingTrees original) {
         this.jumps = original.jumps;
         this.renderStates = original.renderStates;
+        this.usedValues = original.usedValues;
+    }
+
+    public void avoid(UsedValues values) {
+        usedValues = values;
+    }
+
+    UsedValues usedValues() {
+        return usedValues;
     }
 
     public RenderStates renderStates() {

@@ -9,6 +9,7 @@ import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.Previews;
 import dev.trimtab.core.candidate.RenderStates;
 import dev.trimtab.core.candidate.Renderer;
+import dev.trimtab.core.candidate.UsedValues;
 import dev.trimtab.core.candidate.WorkingTree;
 import dev.trimtab.core.candidate.WorkingTrees;
 import dev.trimtab.core.command.CommitResult;
@@ -122,6 +123,10 @@ public final class Committer {
     }
 
     /** For any thread. */
+    public void avoid(UsedValues values) {
+        trees.avoid(values);
+    }
+
     public RenderStates renderStates() {
         return trees.renderStates();
     }

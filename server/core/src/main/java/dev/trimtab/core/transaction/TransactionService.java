@@ -14,6 +14,7 @@ import dev.trimtab.core.candidate.PendingCommand;
 import dev.trimtab.core.candidate.RenderStates;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.Stopwatch;
+import dev.trimtab.core.candidate.UsedValues;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -205,6 +206,11 @@ public final class TransactionService implements AutoCloseable {
         renderer = ports.renderer().or(() -> renderer);
         ports.effects().ifPresent(effects::askOf);
         observers.addAll(ports.observers());
+    }
+
+    /** Keeps pools from handing out these values. */
+    public void avoid(UsedValues values) {
+        committer.avoid(values);
     }
 
     /** What the renderer knows about its values on all targets. */

@@ -2,6 +2,7 @@ package dev.trimtab.engine.validation;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Sets;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
@@ -13,6 +14,8 @@ import dev.trimtab.engine.xpath.EvaluationException;
 import dev.trimtab.engine.xpath.XNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -30,6 +33,7 @@ public final class Allocator {
     private final ServedModel served;
     private final DataTree tree;
     private final @Nullable NormalizedNode committed;
+    private final Supplier<Set<String>> used;
     private NormalizedNode root;
     private ConstraintIndexes indexes;
 
@@ -38,9 +42,15 @@ public final class Allocator {
      *
      * @param indexes of {@code root}
      * @param committed the configuration before the transaction; null if there was none
+     * @param used values that backends use; asked only when a new value is needed
      */
     public Allocator(
-            ServedModel served, NormalizedNode root, ConstraintIndexes indexes, @Nullable NormalizedNode committed) {
+            ServedModel served,
+            NormalizedNode root,
+            ConstraintIndexes indexes,
+            @Nullable NormalizedNode committed,
+            Supplier<Set<String>> used) {
+        this.used = used;
         this.served = served;
         this.tree = served.model().newTree(root);
         this.root = root;
@@ -91,7 +101,8 @@ public final class Allocator {
                 && pool.conflict(leaf, earlier, indexes) == null) {
             return earlier;
         }
-        List<IpPrefix> skipped = wanted.skipped().stream()
+        Set<String> elsewhere = Sets.union(wanted.skipped(), used.get());
+        List<IpPrefix> skipped = elsewhere.stream()
                 .flatMap(text -> Stream.ofNullable(IpPrefix.parse(text)))
                 .toList();
         String next = candidates.first();
@@ -100,14 +111,18 @@ public final class Allocator {
             XNode obstacle = pool.conflict(leaf, canonical(at, next), indexes);
             Optional<String> taken = obstacle != null
                     ? Optional.of(obstacle.text())
-                    : wanted.skipped().contains(next) ? Optional.of(next) : overlap(next, skipped);
+                    : elsewhere.contains(next) ? Optional.of(next) : overlap(next, skipped);
             if (taken.isEmpty() && candidates.isOffered(next)) {
                 return next;
             }
             next = candidates.after(next, taken.orElse(""));
         }
         throw refusal(
-                at, "its pool has no free " + (wanted.length() == 0 ? "value" : "prefix of length " + wanted.length()));
+                at,
+                "its pool has no free " + (wanted.length() == 0 ? "value" : "prefix of length " + wanted.length())
+                        + (used.get().isEmpty()
+                                ? ""
+                                : ", besides those that backends used at the last restore; 'trimtab drift --correct --free-values' frees them"));
     }
 
     private static Optional<String> overlap(String value, List<IpPrefix> others) {

@@ -10,6 +10,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -25,8 +26,8 @@ class AllocatorTest {
         SITE.put(BERLIN + "/device[name=new]", "{'type':'management-server-2u','role':'server','rack':'rack1'}");
     }
 
-    private final Allocator allocator =
-            new Allocator(new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), SITE.root(), SITE.indexes(), null);
+    private final Allocator allocator = new Allocator(
+            new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), SITE.root(), SITE.indexes(), null, Set::of);
 
     @ParameterizedTest(name = "{0} {1}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -79,7 +80,7 @@ class AllocatorTest {
             site.putUnchecked(address.formatted(device), "{}");
         }
         var own = new Allocator(
-                new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), site.root(), site.indexes(), null);
+                new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), site.root(), site.indexes(), null, Set::of);
         Function<String, Object> next =
                 device -> own.allocate(ExampleSite.at(address.formatted(device) + "/ip"), Allocation.ANY)
                         .body();
@@ -102,7 +103,7 @@ class AllocatorTest {
         site.put(BERLIN + "/reservation[name=also]", "{'prefix':'mgmt','ip':'10.0.0.134','external':true}");
         site.putUnchecked(BERLIN + "/device[name=node1]/interface[name=eno1]/address[prefix=six]", "{}");
         var own = new Allocator(
-                new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), site.root(), site.indexes(), null);
+                new ServedModel(ExampleSite.MODEL, ExampleSite.VALIDATOR), site.root(), site.indexes(), null, Set::of);
         BiFunction<String, Integer, Object> next =
                 (path, length) -> own.allocate(ExampleSite.at(BERLIN + path), new Allocation("", length))
                         .body();
@@ -122,7 +123,7 @@ class AllocatorTest {
                 list host { key k; leaf k { type uint8; } leaf ip { type inet:ip-address; tc:exclusive ip; tc:inside '/i:net'; } }""");
         NormalizedNode root = TreeEdits.decode(model, Instance.root(model), """
                 {"inline:net":"2001:db8::/64","inline:host":[{"k":1,"ip":"2001:db8::1"}]}""");
-        var own = new Allocator(ServedModel.of(model), root, ConstraintIndexes.UNKNOWN, null);
+        var own = new Allocator(ServedModel.of(model), root, ConstraintIndexes.UNKNOWN, null, Set::of);
 
         assertThat(own.allocate(PathResolver.resolve(model, Path.parse("/host[k=2]/ip")), Allocation.ANY)
                         .body())

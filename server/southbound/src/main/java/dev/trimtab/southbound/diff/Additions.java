@@ -44,8 +44,23 @@ public final class Additions {
         return at(place, Nodes.entityAround(model, place).filter(this::isOurs).isPresent());
     }
 
-    /** The same; {@code isInside} says whether all below the place is ours. */
-    public List<Edit.Delete> at(Path place, boolean isInside) {
+    /** The same without those that the device itself has made. */
+    public List<Edit.Delete> ofOthers(Path place, DeviceMemory memory) {
+        return withoutOwn(at(place), memory);
+    }
+
+    /** All that others have configured, also outside our entries. */
+    public List<Edit.Delete> ofOthersAnywhere(DeviceMemory memory) {
+        return withoutOwn(at(Path.ROOT, true), memory);
+    }
+
+    private static List<Edit.Delete> withoutOwn(List<Edit.Delete> all, DeviceMemory memory) {
+        return all.stream()
+                .filter(added -> !memory.knows(DeviceMemory.Kind.ADDED, added.path(), added.before()))
+                .toList();
+    }
+
+    private List<Edit.Delete> at(Path place, boolean isInside) {
         return shown(place)
                 .flatMap(node -> walk(node, isInside))
                 .map(added -> new Edit.Delete(

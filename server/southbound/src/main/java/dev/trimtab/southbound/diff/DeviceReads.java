@@ -104,6 +104,11 @@ public final class DeviceReads {
         return PresentTree.of(intended.model(), readings, intended.root());
     }
 
+    /** All that the device has configured, in one request. */
+    public PresentTree whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
+        return PresentTree.of(intended.model(), read(Path.ROOT), intended.root());
+    }
+
     /** The containers at the top that have something; the root where there are lists, which have no path of their own. */
     private static Stream<Path> tops(TargetSnapshot configuration) {
         List<Match> top = Nodes.below(configuration, Instance.root(configuration.model()));

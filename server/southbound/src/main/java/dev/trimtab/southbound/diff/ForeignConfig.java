@@ -40,10 +40,7 @@ final class ForeignConfig {
             return _ -> true;
         }
         List<Path> theirs = new Additions(before.model(), ours, present, device.areExact())
-                .at(entry.path()).stream()
-                        .filter(added -> !memory.knows(DeviceMemory.Kind.ADDED, added.path(), added.before()))
-                        .map(Edit::path)
-                        .toList();
+                .ofOthers(entry.path(), memory).stream().map(Edit::path).toList();
         return at -> theirs.stream().anyMatch(their -> at.contains(their) || their.contains(at));
     }
 

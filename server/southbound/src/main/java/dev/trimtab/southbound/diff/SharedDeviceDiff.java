@@ -216,9 +216,7 @@ public final class SharedDeviceDiff {
         }
         try {
             return new Additions(intended.model(), ours(), device.all(ours(), intended), device.areExact())
-                    .at(Path.ROOT).stream()
-                            .filter(added ->
-                                    !basis.memory().knows(DeviceMemory.Kind.ADDED, added.path(), added.before()))
+                    .ofOthers(Path.ROOT, basis.memory()).stream()
                             .map(Edit::path)
                             .filter(path -> basis.isStrict(path)
                                     && !path.hasWildcard()

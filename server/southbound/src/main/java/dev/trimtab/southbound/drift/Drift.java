@@ -76,7 +76,7 @@ public record Drift(
         for (Edit edit : chosen) {
             Instance at = PathResolver.resolve(now.model(), edit.path());
             String present = edit.before();
-            if (leftovers.contains(at.path()) || !isAsGiven(edit, at, now)) {
+            if (leftovers.contains(at.path()) || !isAsGiven(edit, now)) {
                 continue;
             }
             if (isOrder(at)) {
@@ -97,6 +97,19 @@ public record Drift(
                         .reversed())
                 .forEach(list -> operations.addFirst(replace(target, list, inDeviceOrder(now, list, added))));
         return operations;
+    }
+
+    /** Says what an adoption of these edits leaves as it is; empty for nothing. */
+    public String notAdopted(List<Edit> chosen) {
+        long left = count
+                - chosen.stream()
+                        .filter(edit -> !leftovers.contains(edit.path()))
+                        .count();
+        return left <= 0
+                ? ""
+                : "differences that are not adopted: " + left
+                        + ". Masks and hashes of passwords, values that do not fit the model and what a late Set has left"
+                        + " never are, and one adoption takes at most " + EDITS_MAX + " that you may read";
     }
 
     private static Operation replace(TargetId target, Path path, String json) {
@@ -125,11 +138,18 @@ public record Drift(
                 .collect(Collectors.joining(",", "[", "]"));
     }
 
-    private boolean isAsGiven(Edit edit, Instance at, TargetSnapshot now) {
-        Optional<String> configured = now.read(at.id()).map(node -> JsonWriter.text(at.schema(), node));
+    /** The value of a difference's node in a configuration. */
+    static Optional<String> configured(Edit edit, TargetSnapshot now) {
+        Instance at = PathResolver.resolve(now.model(), edit.path());
+        return now.read(at.id()).map(node -> JsonWriter.text(at.schema(), node));
+    }
+
+    /** Whether the configuration still has what the backend was compared with. */
+    static boolean isAsGiven(Edit edit, TargetSnapshot now) {
+        Optional<String> configured = configured(edit, now);
         return edit instanceof Edit.Put put
                 ? configured.equals(Optional.of(put.json()))
-                : configured.isEmpty() && isEntryConfigured(at.path(), now);
+                : configured.isEmpty() && isEntryConfigured(edit.path(), now);
     }
 
     /** An addition does not bring back a list entry that was deleted since. */

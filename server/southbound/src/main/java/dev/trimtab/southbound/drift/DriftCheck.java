@@ -31,6 +31,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,6 +56,7 @@ final class DriftCheck {
      * @param kept the paths of the nodes that the device has kept although it confirmed their delete
      * @param orders see {@link Drift#orders}
      * @param hasLostMost whether it lacks most of what it was given
+     * @param others all that others have configured; only for a backend that is held
      * @param isUnderstood see {@link PresentTree#isUnderstood}
      */
     record Found(
@@ -66,6 +68,7 @@ final class DriftCheck {
             Set<Path> kept,
             Map<Path, List<Path>> orders,
             boolean hasLostMost,
+            List<Edit.Delete> others,
             boolean isUnderstood) {}
 
     private DriftCheck(BackendContext context, TargetSnapshot given, PresentTree present) {
@@ -79,9 +82,11 @@ final class DriftCheck {
      * Asks the backend for the parts in which something was given to it.
      *
      * @param late configurations of Sets that got no answer; what only they have is a difference, too
+     * @param isHeld whether it is read whole. On an exclusive device all that others have configured is a difference then
      * @throws BackendRefusedException where it does not tell what it has
      */
-    static Found of(BackendContext context, TargetSnapshot given, List<TargetSnapshot> late, Backend backend)
+    static Found of(
+            BackendContext context, TargetSnapshot given, List<TargetSnapshot> late, Backend backend, boolean isHeld)
             throws BackendRefusedException, BackendUnavailableException {
         Inspection inspection = backend.inspection().orElse(null);
         if (inspection != null) {
@@ -93,7 +98,8 @@ final class DriftCheck {
                 && Observation.modules(backend).isEmpty()) {
             backend.read(Path.ROOT); // there is nothing to compare, but it has to answer
         }
-        PresentTree present = new DeviceReads(backend).all(ours, given);
+        var device = new DeviceReads(backend);
+        PresentTree present = isHeld ? device.whole(given) : device.all(ours, given);
         Claims claims = context.claimsOn(given);
         var check = new DriftCheck(context, given, present);
         var comparison = new Comparison(
@@ -112,7 +118,13 @@ final class DriftCheck {
                 .forEach(check.edits::add);
         List<Edit.Delete> kept = KeptNodes.of(context.memory(), new DeviceReads(backend), given);
         check.edits.addAll(kept);
-        check.addAdditions(new Additions(given.model(), ours, present, backend.readsExactly()).at(Path.ROOT));
+        var additions = new Additions(given.model(), ours, present, backend.readsExactly());
+        List<Edit.Delete> others = isHeld ? additions.ofOthersAnywhere(check.memory) : List.of();
+        if (isHeld && context.connection().exclusive()) {
+            check.addAdditions(others, _ -> true);
+        } else {
+            check.addAdditions(additions.ofOthers(Path.ROOT, check.memory), check.settings::isStrict);
+        }
         Set<Path> leftovers = check.addLeftovers(comparison, late);
         leftovers.addAll(check.withoutPasswords(new HashedLeaves(backend.habits(), check.settings)));
         check.forgetShown();
@@ -125,6 +137,7 @@ final class DriftCheck {
                 kept.stream().map(Edit::path).collect(Collectors.toSet()),
                 check.orders(),
                 comparison.losesMost(check.edits),
+                others,
                 present.isUnderstood());
     }
 
@@ -136,12 +149,11 @@ final class DriftCheck {
         }
     }
 
-    private void addAdditions(List<Edit.Delete> all) {
+    private void addAdditions(List<Edit.Delete> all, Predicate<Path> isDrift) {
         Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
         for (Edit.Delete added : all) {
-            if (!differing.contains(added.path())
-                    && !memory.knows(DeviceMemory.Kind.ADDED, added.path(), added.before())) {
-                (settings.isStrict(added.path()) && !added.path().hasWildcard() ? edits : additions).add(added);
+            if (!differing.contains(added.path())) {
+                (isDrift.test(added.path()) && !added.path().hasWildcard() ? edits : additions).add(added);
             }
         }
     }

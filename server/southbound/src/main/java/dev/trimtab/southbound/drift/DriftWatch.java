@@ -18,9 +18,12 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.DeviceReads;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.reconcile.BackendContext;
 import dev.trimtab.southbound.reconcile.Backlog;
+import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
+import dev.trimtab.southbound.state.SystemsBehind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +31,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +57,7 @@ public final class DriftWatch implements Controller {
     private final Backend backend;
     private final Backlog backlog;
     private final Adoption adoption;
+    private final Hold hold;
 
     private final TargetId target;
     private final Policy policy;
@@ -79,7 +85,8 @@ public final class DriftWatch implements Controller {
     /** Whether somebody has asked for a correction that is not confirmed yet. */
     private boolean isCorrecting;
 
-    public DriftWatch(BackendContext context, Backend backend, Backlog backlog, Adoption adoption) {
+    public DriftWatch(BackendContext context, Backend backend, Backlog backlog, Adoption adoption, Hold hold) {
+        this.hold = hold;
         this.context = context;
         this.backend = backend;
         this.backlog = backlog;
@@ -229,6 +236,9 @@ public final class DriftWatch implements Controller {
     /** @return when to check again */
     private Duration check() {
         known = false;
+        if (hold.isOn()) {
+            return checkHeld();
+        }
         if (context.report().hasUnverifiableSystem()) {
             return interval;
         }
@@ -246,7 +256,7 @@ public final class DriftWatch implements Controller {
             List<TargetSnapshot> late = context.lateSets().remembered().stream()
                     .filter(one -> one.model().equals(given.model()))
                     .toList();
-            DriftCheck.Found compared = DriftCheck.of(context, given, late, backend);
+            DriftCheck.Found compared = DriftCheck.of(context, given, late, backend, false);
             forgetRemovedEntries(given);
             if (!context.held().snapshots().equals(held)) {
                 return SOON;
@@ -258,6 +268,47 @@ public final class DriftWatch implements Controller {
             return interval;
         } catch (BackendUnavailableException e) {
             context.report().unverified("the backend could not be compared: " + e.getMessage());
+            return retryPause(++failures);
+        }
+    }
+
+    /** Ends the hold of a device that has its configuration. Whatever the drift policy, nothing is corrected or adopted. */
+    private Duration checkHeld() {
+        if (backend.session() == 0) {
+            return interval;
+        }
+        TargetSnapshot now = context.targets().require(target).snapshot();
+        TargetSnapshot given = context.held()
+                .confirmed()
+                .filter(one -> one.model().equals(now.model()))
+                .orElse(now);
+        try {
+            if (context.connection().adapter() != null || SystemsBehind.areToldWith(Observation.modules(backend))) {
+                hold.keep("an adapter cannot compare its systems before it has got the configuration");
+                return interval;
+            }
+            DriftCheck.Found compared = DriftCheck.of(context, given, List.of(), backend, true);
+            // A node that was adopted or changed since the restore is settled.
+            int count = show(
+                            compared,
+                            context.report().doubts(),
+                            edit -> Drift.isAsGiven(edit, now)
+                                    || !(hold.isNewer(now)
+                                            || Drift.configured(edit, now).equals(Optional.ofNullable(edit.before()))))
+                    .count();
+            boolean isRead = compared.isUnderstood()
+                    && hold.uses(Stream.concat(compared.edits().stream(), compared.others().stream()));
+            if (count > 0) {
+                hold.keep("it differs from the configuration");
+            } else if (!isRead || !compared.unknown().isEmpty() || Intact.hidesPassword(context.memory())) {
+                hold.keep("not all that it has can be compared");
+            } else {
+                hold.release(false);
+                backlog.signal();
+            }
+            return interval;
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            hold.keep("it cannot be read: " + e.getMessage());
             return retryPause(++failures);
         }
     }
@@ -300,23 +351,17 @@ public final class DriftWatch implements Controller {
         return true;
     }
 
-    private Duration settle(DriftCheck.Found compared, long doubts) {
+    /** Publishes the result of a comparison, with the differences that count. */
+    private Drift show(DriftCheck.Found compared, long doubts, Predicate<Edit> counts) {
         List<Edit> edits = compared.edits().stream()
-                .filter(edit -> !context.isEnvironment(edit))
+                .filter(counts.and(edit -> !context.isEnvironment(edit)))
                 .toList();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
-        Drift before = found;
-        List<Edit> unfit =
-                compared.unfit().stream().limit(Drift.EDITS_MAX - some.size()).toList();
-        int count = edits.size() + compared.unfit().size();
-        boolean isNew = before == null
-                || !wanted(before.edits()).containsAll(wanted(some))
-                || !wanted(before.unfit()).containsAll(wanted(unfit));
         var drift = new Drift(
                 context.clock().instant(),
                 some,
-                count,
-                unfit,
+                edits.size() + compared.unfit().size(),
+                compared.unfit().stream().limit(Drift.EDITS_MAX - some.size()).toList(),
                 compared.leftovers(),
                 compared.additions().stream().limit(Drift.EDITS_MAX).toList(),
                 compared.unknown().stream().limit(Drift.EDITS_MAX).toList(),
@@ -326,19 +371,28 @@ public final class DriftWatch implements Controller {
         if (!compared.unknown().isEmpty()) {
             context.report().unverified(StateReport.notShown(compared.unknown()));
         }
-        context.report().drift(count, compared.additions().size(), doubts);
-        if (count == 0) {
+        context.report().drift(drift.count(), compared.additions().size(), doubts);
+        return drift;
+    }
+
+    private Duration settle(DriftCheck.Found compared, long doubts) {
+        Drift before = found;
+        Drift drift = show(compared, doubts, _ -> true);
+        boolean isNew = before == null
+                || !wanted(before.edits()).containsAll(wanted(drift.edits()))
+                || !wanted(before.unfit()).containsAll(wanted(drift.unfit()));
+        if (drift.count() == 0) {
             return interval;
         }
         log.atInfo()
                 .addKeyValue("target", target)
-                .addKeyValue("differences", count)
+                .addKeyValue("differences", drift.count())
                 .log("the backend differs from its configuration");
         switch (policy) {
             case CORRECT -> {
                 // A value that comes back after each delete may be the device's own.
                 boolean isOnlyKept = compared.unfit().isEmpty()
-                        && edits.stream().map(Edit::path).allMatch(compared.kept()::contains);
+                        && drift.edits().stream().map(Edit::path).allMatch(compared.kept()::contains);
                 if ((isNew || !isOnlyKept) && resend(isNew)) {
                     return SOON;
                 }

@@ -19,11 +19,10 @@ public final class Intact {
     public static boolean isOn(Backend device, TargetSnapshot given, BackendContext context)
             throws BackendRefusedException, BackendUnavailableException {
         DeviceMemory memory = context.memory();
-        if (memory.paths(DeviceMemory.Kind.HASHED).stream()
-                .anyMatch(password -> memory.knows(DeviceMemory.Kind.HASHED, password, null))) {
+        if (hidesPassword(memory)) {
             return false;
         }
-        DriftCheck.Found found = DriftCheck.of(context, given, List.of(), device);
+        DriftCheck.Found found = DriftCheck.of(context, given, List.of(), device, false);
         return found.isUnderstood()
                 && found.unknown().isEmpty()
                 && found.unfit().isEmpty()
@@ -31,13 +30,17 @@ public final class Intact {
                 && !(context.connection().exclusive() && hasMore(device, given, memory));
     }
 
+    static boolean hidesPassword(DeviceMemory memory) {
+        return memory.paths(DeviceMemory.Kind.HASHED).stream()
+                .anyMatch(password -> memory.knows(DeviceMemory.Kind.HASHED, password, null));
+    }
+
     private static boolean hasMore(Backend device, TargetSnapshot given, DeviceMemory memory)
             throws BackendRefusedException, BackendUnavailableException {
         PresentTree present = PresentTree.of(given.model(), device.read(Path.ROOT), given.root());
         return !present.foreign().isEmpty()
-                || new Additions(given.model(), List.of(given), present, device.readsExactly())
-                        .at(Path.ROOT, true).stream()
-                                .anyMatch(
-                                        added -> !memory.knows(DeviceMemory.Kind.ADDED, added.path(), added.before()));
+                || !new Additions(given.model(), List.of(given), present, device.readsExactly())
+                        .ofOthersAnywhere(memory)
+                        .isEmpty();
     }
 }

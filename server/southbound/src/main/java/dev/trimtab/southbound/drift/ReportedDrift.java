@@ -41,7 +41,7 @@ final class ReportedDrift {
         }
         boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
         return new DriftCheck.Found(
-                edits, unfit, Set.of(), List.of(), List.of(), Set.of(), Map.of(), hasLostMost, true);
+                edits, unfit, Set.of(), List.of(), List.of(), Set.of(), Map.of(), hasLostMost, List.of(), true);
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {

@@ -170,7 +170,7 @@ public final class Backlog {
 
     /** Returns after a signal, or after {@code millis}; false when closed. */
     @SuppressWarnings("WaitNotInLoop") // a time limit is one of the reasons to return
-    synchronized boolean await(long millis) throws InterruptedException {
+    public synchronized boolean await(long millis) throws InterruptedException {
         if (!signalled && !closed) {
             wait(millis);
         }

@@ -226,6 +226,11 @@ public final class StateReport {
                                 null));
     }
 
+    /** The backend gets nothing after a restore. */
+    public synchronized void held(String reason) {
+        put(sync("held"), error(reason));
+    }
+
     public synchronized void refused(String reason) {
         put(sync("refused"), error(reason), contact());
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class TargetState {
     /** The values of {@code sync} as JSON, from the best to the worst. */
     private static final List<String> SYNC = Stream.of(
-                    "in-sync", "not-verified", "pending", "drifted", "unreachable", "refused")
+                    "in-sync", "not-verified", "pending", "drifted", "held", "unreachable", "refused")
             .map(value -> '"' + value + '"')
             .toList();
 

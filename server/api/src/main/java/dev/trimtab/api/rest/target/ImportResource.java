@@ -9,6 +9,7 @@ import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.contract.targets.ForeignNodeDto;
 import dev.trimtab.contract.targets.ImportPreviewDto;
 import dev.trimtab.contract.targets.ImportProgressDto;
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.southbound.BackendService;
 import java.util.Objects;
 
@@ -27,12 +28,13 @@ public record ImportResource(BackendService backends, Changes changes) {
 
     public void commit(Call<?> call) {
         WriteOptions options = changes.options(call);
-        backends.importing(
+        CommitResult result = backends.importing(
                 call.principal(),
                 call.target(),
                 backend(call),
                 options.dryRun(),
-                change -> changes.takeOver(call, change, options));
+                change -> changes.takeOver(call.principal(), change, options));
+        changes.answerWithTransaction(call, result, options);
     }
 
     private static String backend(Call<?> call) {

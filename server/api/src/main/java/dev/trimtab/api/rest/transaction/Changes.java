@@ -136,11 +136,10 @@ public final class Changes {
         return result;
     }
 
-    /** Commits what a backend has as the caller's own change, and answers. */
-    public void takeOver(Call<?> call, BackendService.Takeover change, WriteOptions given) {
+    /** Commits what a backend has as the caller's own change. */
+    public CommitResult takeOver(Principal principal, BackendService.Takeover change, WriteOptions given) {
         WriteOptions options = given.comment().isEmpty() ? given.commented(change.comment()) : given;
-        answerWithTransaction(
-                call, commit(new Request(call.principal(), change.operations(), change.expected(), options)), options);
+        return commit(new Request(principal, change.operations(), change.expected(), options));
     }
 
     /** Whether the request's idempotency key has led to a transaction already. */
@@ -193,9 +192,9 @@ public final class Changes {
         send(ctx, outcome(ctx, principal, result, options, status, options.dryRun()));
     }
 
-    /** The answer of {@link #answerWithTransaction} without the edits of a dry run, for a caller that adds a summary and sends it. */
-    public ApiChangeDto summarized(Call<?> call, CommitResult result, WriteOptions options) {
-        return outcome(call.ctx(), call.principal(), result, options, locate(call.ctx(), result), false);
+    /** The answer of {@link #answerWithTransaction}, for a caller that adds to it and sends it. */
+    public ApiChangeDto answerOf(Call<?> call, CommitResult result, WriteOptions options, boolean withEdits) {
+        return outcome(call.ctx(), call.principal(), result, options, locate(call.ctx(), result), withEdits);
     }
 
     public static void send(Context ctx, Dto answer) {

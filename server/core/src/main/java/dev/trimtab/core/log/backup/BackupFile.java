@@ -41,6 +41,9 @@ public final class BackupFile {
     /** The file that marks a backup. It stays in a restored folder until a server opens that. */
     public static final String MARK = "BACKUP";
 
+    /** The file in a restored folder that asks its first leader to hold all backends. */
+    public static final String HOLD = "HOLD";
+
     private static final String FORMAT = "trimtab-backup 2";
     /** Files of the data folder, and of folders in it; nothing else is unpacked. */
     private static final Pattern NAME = Pattern.compile("([a-z]+/)?[A-Za-z0-9][A-Za-z0-9.-]*");
@@ -64,6 +67,11 @@ public final class BackupFile {
      * @throws IOException in one sentence for people: the file is no whole backup, or of another key, or the folder is not empty or cannot be written
      */
     public void restore(Path folder, DataKey key) throws IOException {
+        restore(folder, key, false);
+    }
+
+    /** The same, with the file {@link #HOLD} if {@code holds}. */
+    public void restore(Path folder, DataKey key, boolean holds) throws IOException {
         requireEmpty(folder);
         try (var zip = open()) {
             List<? extends ZipEntry> entries = Collections.list(zip.entries());
@@ -72,6 +80,9 @@ public final class BackupFile {
             try {
                 for (ZipEntry entry : entries) {
                     unpack(zip, entry, unfinished.resolve(entry.getName()));
+                }
+                if (holds) {
+                    Files.createFile(unfinished.resolve(HOLD));
                 }
             } catch (IOException e) {
                 delete(unfinished);

@@ -259,7 +259,7 @@ class TenantIsolationTest {
         TargetResult first = result(lab.commit(put("acme", "/net[name=a]/service/mode", "'" + mode + "'")));
         device().refuseWhatHas("666");
         shutdown("p1");
-        southbound.correct(CORE);
+        southbound.correct(CORE, false);
 
         assertThat(first.status()).as(first.message()).isEqualTo(isRefused ? Status.REFUSED : Status.APPLIED);
         await().atMost(LONG).untilAsserted(() -> assertThat(device().at("/acl")).containsSubsequence("theirs", "p1"));
@@ -273,7 +273,7 @@ class TenantIsolationTest {
         shutdown("p1");
         device().refuseWhatHas("nothing any more");
 
-        southbound.correct(CORE);
+        southbound.correct(CORE, false);
 
         await().atMost(LONG).until(() -> result(change).status() == Status.APPLIED);
         assertAsIntended();

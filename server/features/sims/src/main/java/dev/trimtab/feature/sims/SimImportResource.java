@@ -82,7 +82,7 @@ record SimImportResource(ReadService reads, Changes changes) {
             }
             throw e;
         }
-        Changes.send(call.ctx(), json.summary(changes.summarized(call, result, write)));
+        Changes.send(call.ctx(), json.summary(changes.answerOf(call, result, write, false)));
     }
 
     /** Names the line of each card that breaks the model. */

@@ -18,7 +18,7 @@ public record BackendMetrics(Targets targets, PastService past) implements Consu
     private static final int LABELLED_MAX = 10_000;
 
     private static final List<String> STATES =
-            List.of("in-sync", "not-verified", "pending", "drifted", "unreachable", "refused");
+            List.of("in-sync", "not-verified", "pending", "drifted", "held", "unreachable", "refused");
 
     private record Backend(String target, String name, boolean isUp, String sync, long behind) {
         boolean isInSync() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An alarm or a waiting approval, as receivers are told of it. Its members are stored as JSON under these names.
  *
- * @param subject what it is about: an alarm, an approval or a test
+ * @param subject what it is about: an alarm, an approval, a restore or a test
  * @param severity a word of the model; {@code info} for what is no alarm
  * @param page of the portal
  * @param since as in RFC 3339
@@ -30,6 +30,7 @@ record Notice(
         String page,
         String since) {
     static final String ALARM = "alarm";
+    static final String RESTORE = "restore";
     private static final int TEXT_MAX = 1024;
 
     /** What has happened to a notice; {@code before} is what the receiver has been told, null for nothing. */
@@ -71,6 +72,12 @@ record Notice(
                 "Approve or reject it.",
                 page,
                 since.toString());
+    }
+
+    static Notice ofRestore(Instant now) {
+        String text =
+                "The server was restored from a backup. Every alarm and approval that it told of before has ended; those that last follow again.";
+        return new Notice(RESTORE, TargetId.SYSTEM.value(), "", RESTORE, "", "info", text, "", "/", now.toString());
     }
 
     static Notice ofTest(String route, String by, Instant now) {

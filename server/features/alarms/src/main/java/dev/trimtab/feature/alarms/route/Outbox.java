@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,12 +26,19 @@ final class Outbox {
     private static final Codec<Notice> CODEC = Codec.json(new ObjectMapper(), Notice.class);
     private static final String PREFIX = "alarms/sent/";
     private static final int WRITTEN_AT_ONCE = 500;
+    private static final String RESTORE_ID = Notice.ofRestore(Instant.EPOCH).id();
+
+    /** The record of the newest restore that the routes know of. */
+    private static final String RESTORE = "alarms/restore";
 
     private final RecordStore store;
     private final Table<Notice> table;
     private final Map<String, Notice> sent = new HashMap<>();
     /** By what has happened to which notice. */
     private Map<String, Waiting> waiting = new HashMap<>();
+
+    /** The notices that a receiver gets anew after that of a restore. */
+    private Set<String> toldAgain = Set.of();
 
     /** An event keeps its id until it is delivered. */
     private record Waiting(Notice.Event event, Instant since) {}
@@ -47,8 +55,33 @@ final class Outbox {
         new Table<>(store, PREFIX, CODEC).removeIf(row -> kept.stream().noneMatch(row.id()::startsWith));
     }
 
-    /** The events that have waited long enough, the oldest first. */
+    /**
+     * After a restore nobody knows what receivers were told since the backup, so each gets a notice that ends all of it. Alertmanager needs
+     * none: its alerts end unless they are repeated. Called before any outbox is made.
+     *
+     * @param restore the number of the newest one; 0 for none
+     */
+    static void noteRestore(RecordStore store, long restore, List<Route> routes, Instant now) {
+        var known = new Table<>(store, RESTORE, Codec.TEXT);
+        String newest = Long.toString(restore);
+        if (!known.get(Table.ONLY).orElse("0").equals(newest)) {
+            Notice notice = Notice.ofRestore(now);
+            routes.stream()
+                    .filter(route -> !(route.destination() instanceof Route.Alertmanager))
+                    .forEach(route ->
+                            new Table<>(store, PREFIX + route.audience() + "/", CODEC).put(notice.id(), notice));
+            known.put(Table.ONLY, newest);
+        }
+    }
+
+    /** The events that have waited long enough, the oldest first. The notice of a restore goes before all others. */
     List<Notice.Event> due(Situation now, Instant time, Duration collectFor) {
+        Notice restore = sent.get(RESTORE_ID);
+        if (restore != null) {
+            toldAgain = Set.copyOf(now.lasting().keySet());
+            return List.of(new Notice.Event(
+                    "server.restored", restore, null, true, RESTORE_ID + Notice.digest(restore.since())));
+        }
         List<Notice.Event> events = new ArrayList<>();
         for (Notice notice : now.news()) {
             if (!sent.containsKey(notice.id())) {
@@ -110,9 +143,14 @@ final class Outbox {
     void delivered(List<Notice.Event> events) {
         events.forEach(event -> waiting.remove(key(event)));
         events.forEach(event -> sent.compute(event.notice().id(), (_, _) -> event.isEnd() ? null : event.notice()));
-        for (List<Notice.Event> some : Lists.partition(events, WRITTEN_AT_ONCE)) {
+        sent.keySet().removeAll(toldAgain);
+        List<String> changed = Stream.concat(
+                        toldAgain.stream(),
+                        events.stream().map(event -> event.notice().id()))
+                .toList();
+        toldAgain = Set.of();
+        for (List<String> some : Lists.partition(changed, WRITTEN_AT_ONCE)) {
             List<RecordChange> changes = some.stream()
-                    .map(event -> event.notice().id())
                     .map(id -> table.change(id, table.find(id), Optional.ofNullable(sent.get(id))))
                     .toList();
             store.change(changes);

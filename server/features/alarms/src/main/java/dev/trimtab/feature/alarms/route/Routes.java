@@ -90,6 +90,13 @@ public final class Routes implements AlarmSource, AutoCloseable {
 
     private void send(List<Alarm> alarms, Function<String, String> advice) {
         Settings now = settings.get();
+        if (known == null) {
+            Outbox.noteRestore(
+                    kernel.store(),
+                    kernel.store().jumps().newest(),
+                    now.routes(),
+                    kernel.clock().instant());
+        }
         if (!now.routes().equals(known)) {
             Set<String> audiences = now.routes().stream().map(Route::audience).collect(Collectors.toSet());
             deliveries.keySet().retainAll(audiences);

@@ -188,6 +188,7 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
                         add(unknown.passing, name, DRIFTED);
                     }
                 }
+                case "held" -> findings.raise(finding(DRIFTED, Severity.MAJOR, "gets no changes", error));
                 case "in-sync" -> {}
                 default -> pending(isConnected);
             }

@@ -29,7 +29,8 @@ class OutboxTest {
     private static final Alarm SITE = alarm("site-lost", null);
     private static final Alarm USER_PLANE = alarm("user-plane-down", null);
 
-    private final Outbox outbox = new Outbox(ConfigStore.inMemory(), ROUTE);
+    private final ConfigStore store = ConfigStore.inMemory();
+    private Outbox outbox = new Outbox(store, ROUTE);
     private final List<String> ids = new ArrayList<>();
 
     private static Alarm alarm(String type, @Nullable AlarmId parent) {
@@ -80,5 +81,22 @@ class OutboxTest {
 
         assertThat(deliver(SITE.withOperatorState("closed", "admin", "", NOW), beneath))
                 .containsExactlyInAnyOrder("alarm.closed site-lost", "alarm.closed user-plane-down");
+    }
+
+    @Test
+    void afterARestoreAllHasEndedAndWhatLastsIsToldAgain() {
+        Outbox.noteRestore(store, 0, List.of(ROUTE), NOW);
+        assertThat(deliver(SITE, USER_PLANE)).hasSize(2);
+
+        for (int leader = 0; leader < 2; leader++) {
+            Outbox.noteRestore(store, 7, List.of(ROUTE), NOW);
+            outbox = new Outbox(store, ROUTE);
+        }
+
+        assertThat(deliver(SITE)).containsExactly("server.restored restore");
+        assertThat(deliver(SITE)).containsExactlyInAnyOrder("alarm.raised site-lost", "alarm.cleared user-plane-down");
+        Outbox.noteRestore(store, 7, List.of(ROUTE), NOW);
+        outbox = new Outbox(store, ROUTE);
+        assertThat(deliver(SITE)).isEmpty();
     }
 }

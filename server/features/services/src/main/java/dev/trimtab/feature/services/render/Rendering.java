@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Renders one command. An outdated rule runs twice: on its earlier inputs, which gives the claims to drop, and on the present ones.
@@ -112,7 +113,7 @@ final class Rendering {
             var pools = new SharedPools(change, before, new Inputs(workspace.after()));
             workspace
                     .draft(target)
-                    .allocate(all.stream().map(pools::withoutTaken).toList());
+                    .allocate(all.stream().map(pools::withoutTaken).toList(), reachableFrom(target));
         });
         if (roles.applies()) {
             var pools = new SharedPools(change, before, new Inputs(workspace.after()));
@@ -121,6 +122,13 @@ final class Rendering {
                     .forEach(target -> pools.requireFree(
                             target, () -> nodes(target, workspace.draft(target).edits())));
         }
+    }
+
+    private Set<TargetId> reachableFrom(TargetId home) {
+        return change.after().byTarget().get(home).stream()
+                .filter(offer -> offer.home().id().equals(home))
+                .flatMap(offer -> offer.reachable().keySet().stream())
+                .collect(Collectors.toSet());
     }
 
     private void requireNoConflicts() {

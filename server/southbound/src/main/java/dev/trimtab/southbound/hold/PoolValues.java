@@ -1,0 +1,42 @@
+package dev.trimtab.southbound.hold;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.net.InetAddresses;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds in a backend's values what a pool could have handed out: integers and addresses, also as parts of {@code 65000:102}. */
+final class PoolValues {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern NUMBERS = Pattern.compile("[0-9.:/]{1,64}");
+    private static final Pattern PART = Pattern.compile("\\d+(\\.\\d+){3}|\\d+");
+    private static final int DIGITS_MAX = 20;
+
+    private PoolValues() {}
+
+    static Stream<String> in(String json) {
+        try {
+            return leaves(JSON.readTree(json)).flatMap(PoolValues::parts);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("the value of an edit is no JSON", e);
+        }
+    }
+
+    private static Stream<String> leaves(JsonNode node) {
+        return node.isContainerNode() ? node.valueStream().flatMap(PoolValues::leaves) : Stream.of(node.asText());
+    }
+
+    /** A prefix counts as its address, or a default route would use up every pool. */
+    private static Stream<String> parts(String value) {
+        String address = value.replaceFirst("/\\d+$", "");
+        if (InetAddresses.isInetAddress(address) && !address.contains("%")) {
+            return Stream.of(address);
+        }
+        return NUMBERS.matcher(value).matches()
+                ? PART.matcher(value).results().map(MatchResult::group).filter(part -> part.length() <= DIGITS_MAX)
+                : Stream.empty();
+    }
+}
