@@ -6,6 +6,7 @@ import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
@@ -86,11 +87,10 @@ record StatusDetails(Kernel kernel, Principal reader, InstanceStatus status) {
 
     private Stream<Path> edited(long transaction) {
         try {
-            return Stream.ofNullable(History.find(transaction, kernel.store())
-                            .targets()
-                            .get(status.instance().target()))
-                    .flatMap(change -> change.edits().stream())
-                    .map(Edit::path);
+            TargetChange change = History.find(transaction, kernel.store())
+                    .targets()
+                    .get(status.instance().target());
+            return change == null ? Stream.empty() : change.edits().stream().map(Edit::path);
         } catch (FailureException _) {
             return Stream.of(Path.ROOT); // the history no longer has it
         }
