@@ -3,12 +3,12 @@ package dev.trimtab.southbound;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
-import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;

@@ -1,7 +1,6 @@
 package dev.trimtab.southbound;
 
 import dev.trimtab.claims.ClaimIndex;
-import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -13,6 +12,7 @@ import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.action.ActionHandler;
 import dev.trimtab.core.read.FetchedState;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.Selector;

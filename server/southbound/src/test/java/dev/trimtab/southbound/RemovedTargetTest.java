@@ -3,10 +3,10 @@ package dev.trimtab.southbound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.claims.Claims;
-import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.core.transaction.TestModels;

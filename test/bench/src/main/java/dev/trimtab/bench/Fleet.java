@@ -58,17 +58,22 @@ final class Fleet implements AutoCloseable {
         return Map.of("credentials", credentials.toString());
     }
 
-    /** Adds all devices to a server, and their configurations. */
+    /** Adds all devices to a server. Each has its configuration before it is connected, and so gets it in one Set. */
     void addTo(Client server) {
+        setOfAll(server, """
+            "model":"flat","version":"1.0.0","label":[{"name":"fleet","value":"all"}]""");
+        each(i -> server.addEntries("d" + i, 0, ENTRIES));
+        setOfAll(server, """
+            "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":false}""".formatted(process.port()));
+    }
+
+    private void setOfAll(Client server, String members) {
         server.set(
                 "system",
                 "/system/targets",
                 IntStream.range(0, size)
-                        .mapToObj(i -> """
-                    {"name":"d%d","model":"flat","version":"1.0.0","label":[{"name":"fleet","value":"all"}],
-                     "connection":{"address":"127.0.0.1","port":%d,"credentials":"fleet","telemetry":false}}""".formatted(i, process.port()))
+                        .mapToObj(i -> "{\"name\":\"d" + i + "\"," + members + "}")
                         .collect(Collectors.joining(",", "{\"target\":[", "]}")));
-        each(i -> server.addEntries("d" + i, 0, ENTRIES));
     }
 
     Counts counts() {

@@ -168,9 +168,9 @@ final class FleetBench {
     private static void fill(Fleet fleet, ServerProcess server) {
         try (var client = new Client(server);
                 var rest = new AdminClient(server)) {
+            long written = fleet.counts().writes();
             fleet.addTo(client);
-            client.setLeafOfAll(fleet.size(), "first");
-            await(() -> isInSync(fleet, rest));
+            await(() -> fleet.counts().writes() >= written + fleet.size() && isInSync(fleet, rest));
         }
     }
 

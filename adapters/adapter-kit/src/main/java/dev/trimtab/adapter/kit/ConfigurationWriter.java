@@ -79,7 +79,7 @@ final class ConfigurationWriter {
     @SuppressWarnings("ReferenceEquality") // a tree shares the nodes that did not change
     private JsonNode member(Match match, NormalizedNode root, Existence existence) {
         SchemaNode schema = match.instance().schema();
-        Written before = existence.isConditional(schema) ? null : written.get(schema);
+        Written before = served.validator().defaultsDependOnOthers(schema) ? null : written.get(schema);
         if (before != null && before.node == match.node()) {
             return before.json;
         }

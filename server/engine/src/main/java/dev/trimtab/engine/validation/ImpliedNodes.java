@@ -13,6 +13,7 @@ import java.util.Set;
 final class ImpliedNodes {
     private final Map<XSchema, Set<Dependent>> dependents = new HashMap<>();
     private final Set<SchemaNode> conditional = new HashSet<>();
+    private final Set<SchemaNode> readingOutside = new HashSet<>();
 
     /**
      * A node whose condition reads another one.
@@ -37,6 +38,9 @@ final class ImpliedNodes {
         }
         for (Reading reading : rule.readings()) {
             XSchema pivot = reading.place().pivot();
+            for (XSchema at = node; at != null && at != pivot; at = at.parent()) {
+                readingOutside.add(at.node());
+            }
             for (XSchema at = reading.place().schema(); at != null && at != pivot; at = at.parent()) {
                 dependents.computeIfAbsent(at, _ -> new LinkedHashSet<>()).add(new Dependent(node, pivot));
             }
@@ -46,6 +50,11 @@ final class ImpliedNodes {
     /** Every node that has, at or below it, a default with a condition. */
     Set<SchemaNode> conditional() {
         return conditional;
+    }
+
+    /** Those of them with such a condition that reads something outside their own instance. */
+    Set<SchemaNode> readingOutside() {
+        return readingOutside;
     }
 
     /** Those whose condition reads {@code node}. */

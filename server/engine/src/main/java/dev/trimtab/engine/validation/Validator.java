@@ -171,6 +171,11 @@ public final class Validator {
                 : new TreeExistence(conditional, new XTree(schema, root).root());
     }
 
+    /** Whether the defaults in use inside an instance of a node can change while its own data stays the same. */
+    public boolean defaultsDependOnOthers(SchemaNode node) {
+        return index.implied().readingOutside().contains(node);
+    }
+
     /** As {@link #existence}, but it judges the conditions of every node, also in a model whose defaults have none. */
     public Existence conditions(NormalizedNode root) {
         return new TreeExistence(index.implied().conditional(), new XTree(schema, root).root());
@@ -224,7 +229,8 @@ public final class Validator {
         return pool != null && pool.canAllocate();
     }
 
-    @Nullable Pool pool(SchemaNode leaf) {
+    @Nullable
+    Pool pool(SchemaNode leaf) {
         return index.pool(leaf);
     }
 

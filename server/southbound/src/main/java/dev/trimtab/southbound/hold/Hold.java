@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.hold;
 
-import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;

@@ -2,12 +2,12 @@ package dev.trimtab.southbound.hold;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
-import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.candidate.UsedValues;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.state.StateReport;

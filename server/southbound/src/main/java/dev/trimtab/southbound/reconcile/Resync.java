@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.reconcile;
 
-import dev.trimtab.connections.Pacer;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;

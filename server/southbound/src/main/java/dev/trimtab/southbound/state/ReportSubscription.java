@@ -2,7 +2,7 @@ package dev.trimtab.southbound.state;
 
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.connections.Later;
-import dev.trimtab.connections.Pacer;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;

@@ -1,6 +1,6 @@
 package dev.trimtab.southbound.state;
 
-import dev.trimtab.connections.Pacer;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.Shares;
 import java.time.Duration;
 import java.util.concurrent.Executor;

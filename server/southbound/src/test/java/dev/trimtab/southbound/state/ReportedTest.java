@@ -2,8 +2,8 @@ package dev.trimtab.southbound.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.connections.Pacer;
 import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.Shares;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;

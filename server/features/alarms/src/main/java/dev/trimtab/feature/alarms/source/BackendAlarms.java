@@ -163,7 +163,7 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
                         // Without a reason, the first attempt to connect is still under way.
                         findings.raise(
                                 finding(AlarmType.BACKEND_UNREACHABLE, Severity.MAJOR, "cannot be reached", error)
-                                        .after(error.isEmpty() ? DOUBT : Duration.ZERO));
+                                        .after(error.isEmpty() ? STARTING : Duration.ZERO));
                     }
                     add(unknown.lasting, name, DRIFTED, NOT_VERIFIED);
                 }

@@ -1,5 +1,9 @@
-package dev.trimtab.connections;
+package dev.trimtab.core.runtime;
 
+import com.google.common.base.Suppliers;
+import com.sun.management.OperatingSystemMXBean;
+import dev.trimtab.connections.Later;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -7,12 +11,23 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * Lets a few of many do expensive work at a time, the urgent ones first. A turn that lasts too long no longer counts, so that peers
- * which do not answer hold nobody up for long. Thread-safe.
+ * which do not answer hold nobody up for long. While the processors are busy it counts up to ten times as long: then the peer may not
+ * be the cause, and more work would make all of it time out. Thread-safe.
  */
 public final class Pacer {
+    private static final int EXTENSIONS_MAX = 9;
+    private static final double BUSY = 0.9;
+    /** The load is that since the last question, so it is not asked for often. */
+    private static final Supplier<Boolean> PROCESSORS_BUSY = Suppliers.memoizeWithExpiration(
+            () -> ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                            .getCpuLoad()
+                    > BUSY,
+            Duration.ofMillis(500));
+
     private final int turnsMax;
     private final Duration turnMax;
     private final ReentrantLock lock = new ReentrantLock();
@@ -35,7 +50,7 @@ public final class Pacer {
             Turn next = (urgent.isEmpty() ? others : urgent).removeFirst();
             running.add(next);
             long number = ++next.taken;
-            Later.run(turnMax, () -> next.expire(number));
+            Later.run(turnMax, () -> next.expire(number, 0));
             next.admitted.signal();
         }
     }
@@ -89,9 +104,14 @@ public final class Pacer {
             change(() -> running.remove(this));
         }
 
-        private void expire(long number) {
+        private void expire(long number, int extensions) {
             change(() -> {
-                if (taken == number) {
+                if (taken != number || !running.contains(this)) {
+                    return;
+                }
+                if (extensions < EXTENSIONS_MAX && PROCESSORS_BUSY.get()) {
+                    Later.run(turnMax, () -> expire(number, extensions + 1));
+                } else {
                     running.remove(this);
                 }
             });

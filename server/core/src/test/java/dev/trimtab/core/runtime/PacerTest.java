@@ -1,4 +1,4 @@
-package dev.trimtab.connections;
+package dev.trimtab.core.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

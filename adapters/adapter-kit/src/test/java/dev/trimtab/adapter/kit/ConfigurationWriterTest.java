@@ -1,0 +1,57 @@
+package dev.trimtab.adapter.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.model.ModelDescription;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.model.YangSource;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
+
+class ConfigurationWriterTest {
+    private static final String YANG = """
+        module sites {
+          yang-version 1.1; namespace "urn:sites"; prefix s;
+          leaf mode { type string; }
+          list own { key name; leaf name { type string; }
+            leaf size { when "../name = 'a'"; type uint8; default 1; }
+          }
+          list other { key name; leaf name { type string; }
+            leaf size { when "/s:mode = 'on'"; type uint8; default 2; }
+          }
+        }""";
+
+    private final ServedModel served = ServedModel.of(LoadedModel.load(new ModelDescription(
+            new ModelId("sites", "1.0.0"), "Sites", List.of(new YangSource("sites.yang", YANG, true)))));
+
+    @Test
+    void entryIsWrittenAgainOnlyIfItsDefaultsDependOnSomethingOutside() {
+        var writer = new ConfigurationWriter(served);
+        ContainerNode before = root("""
+            {"sites:own": [{"name": "a"}], "sites:other": [{"name": "a"}]}""");
+        ContainerNode after = ImmutableNodes.builderFactory()
+                .newContainerBuilder(before)
+                .withChild(root("{\"sites:mode\": \"on\"}").body().iterator().next())
+                .build();
+
+        JsonNode first = writer.write(before).json();
+        JsonNode second = writer.write(after).json();
+
+        assertThat(second.at("/sites:own/0")).isSameAs(first.at("/sites:own/0"));
+        assertThat(second.at("/sites:own/0/size").asInt()).isOne();
+        assertThat(first.at("/sites:other/0").has("size")).isFalse();
+        assertThat(second.at("/sites:other/0/size").asInt()).isEqualTo(2);
+    }
+
+    private ContainerNode root(String json) {
+        return (ContainerNode) Objects.requireNonNull(
+                new TargetTree(new TargetId("edge"), served).candidate(json).root());
+    }
+}
