@@ -44,6 +44,7 @@ export class ApprovalPage {
   /** The same object as long as nothing is new, so that the table is not drawn again. */
   protected readonly shown = computed(() => this.last(), { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) });
   protected readonly edits = computed(() => editsOf(this.shown()?.changes ?? []));
+  protected readonly text = (value: unknown) => JSON.stringify(value) ?? 'nothing';
   protected readonly me = computed(() => this.session.person()?.name);
   protected readonly mayCommit = computed(
     () => this.shown()?.status === 'approved' && !!this.shown()?.changeSet && this.shown()?.author === this.me(),

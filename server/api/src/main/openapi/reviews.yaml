@@ -472,6 +472,7 @@ components:
               approves: {type: boolean}
               time: {type: string, format: date-time}
               comment: {type: string}
+        editGroups: {type: array, items: {$ref: '#/components/schemas/ApiEditGroup'}, description: 'Beside `changes` of more than 10 targets: their equal edits.'}
         changes:
           type: array
           description: The difference; only where one request is read.

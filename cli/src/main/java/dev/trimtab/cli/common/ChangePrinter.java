@@ -3,6 +3,7 @@ package dev.trimtab.cli.common;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEditDto;
+import dev.trimtab.contract.common.ApiEditGroupDto;
 import dev.trimtab.contract.common.ApiEffectDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import java.util.List;
@@ -27,10 +28,16 @@ public final class ChangePrinter {
         return ChangeText.difference(targets).stream().map(this::coloured).toList();
     }
 
+    public List<String> groups(List<ApiEditGroupDto> groups) {
+        return ChangeText.groups(groups).stream().map(this::coloured).toList();
+    }
+
     /** The difference of a dry run, then what its adapters would do, and last, above the question, what it would destroy. */
     List<String> plan(ApiChangeDto change) {
         return Stream.of(
-                        change.groups() == null ? ChangeText.difference(change.targets()) : ChangeText.groups(change),
+                        change.groups() == null
+                                ? ChangeText.difference(change.targets())
+                                : ChangeText.groups(change.groupsOrEmpty()),
                         ChangeText.transfers(change.transfersOrEmpty()),
                         ChangeText.previews(change.previewsOrEmpty()),
                         ChangeText.objections(change.objectionsOrEmpty()),

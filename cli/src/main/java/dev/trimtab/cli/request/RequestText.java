@@ -52,7 +52,10 @@ final class RequestText {
             lines.add(Plain.line("{}  {} {} {}", verdict, one.by(), one.time(), one.comment())
                     .strip());
         }
-        return lines.addAll(printer.difference(request.changesOrEmpty()))
+        return lines.addAll(
+                        request.editGroups() == null
+                                ? printer.difference(request.changesOrEmpty())
+                                : printer.groups(request.editGroupsOrEmpty()))
                 .addAll(printer.effects(request.effectsOrEmpty()))
                 .toList();
     }

@@ -86,9 +86,9 @@ public final class ChangeText {
     }
 
     /** Each difference once, below the targets that have it. */
-    public static List<Line> groups(ApiChangeDto change) {
+    public static List<Line> groups(List<ApiEditGroupDto> groups) {
         List<Line> lines = new ArrayList<>();
-        for (ApiEditGroupDto group : change.groupsOrEmpty()) {
+        for (ApiEditGroupDto group : groups) {
             lines.add(Line.of(
                     Kind.OTHER,
                     "{} in {}{}",

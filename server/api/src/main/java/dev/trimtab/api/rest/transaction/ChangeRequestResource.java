@@ -4,6 +4,7 @@ import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.reviews.ApprovalCommentDto;
 import dev.trimtab.contract.reviews.ApprovalDecisionDto;
 import dev.trimtab.contract.reviews.ApprovalDto;
@@ -105,7 +106,10 @@ public record ChangeRequestResource(
         ApprovalDto summary = summary(view).withEffects(TransactionJson.effects(requests.effects(principal, view)));
         var shown = new TreeMap<>(requests.changes(principal, view));
         boolean needsOthers = view.status() == ChangeRequest.Status.WAITING && !view.mayDecide();
-        return summary.withChanges(each(shown.entrySet(), one -> TransactionJson.change(one.getKey(), one.getValue())))
+        List<ApiTargetChangeDto> changes =
+                each(shown.entrySet(), one -> TransactionJson.change(one.getKey(), one.getValue()));
+        return summary.withChanges(changes)
+                .withEditGroups(EditGroups.ofMany(changes))
                 .withWarnings(needsOthers ? nullIfEmpty(warnings.of(view.request(), shown)) : null)
                 .withTransaction(transaction(principal, view.request()).orElse(null));
     }

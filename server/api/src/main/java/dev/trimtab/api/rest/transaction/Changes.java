@@ -56,8 +56,6 @@ import org.jspecify.annotations.Nullable;
 public final class Changes {
     private static final Set<String> UNANSWERED = Set.of("pending", "unreachable");
 
-    private static final int UNGROUPED_MAX = 10;
-
     private final TransactionService transactions;
     private final ReadService reads;
     private final ChangeRequests requests;
@@ -240,7 +238,7 @@ public final class Changes {
                                 one.target().value(), one.path().toString(), one.value()))));
         return options.dryRun()
                 ? body.withPreviews(previews(principal, result.targets(), result.isUndo()))
-                        .withGroups(withEdits && targets.size() > UNGROUPED_MAX ? EditGroups.of(targets) : null)
+                        .withGroups(EditGroups.ofMany(targets))
                         .withObjections(TransactionJson.objections(result.objections()))
                         .withTransfers(TransactionJson.transfers(result.notices()))
                 : body.withPendingCommit(pendingCommit(principal, result, options.confirmation()));

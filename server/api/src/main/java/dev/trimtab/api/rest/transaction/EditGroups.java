@@ -18,7 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Groups the edits of many targets that differ only in the keys of their paths. */
 final class EditGroups {
+    private static final int UNGROUPED_MAX = 10;
+
     private EditGroups() {}
+
+    /** Null also for a few targets. */
+    static @Nullable List<ApiEditGroupDto> ofMany(List<ApiTargetChangeDto> targets) {
+        return targets.size() > UNGROUPED_MAX ? of(targets) : null;
+    }
 
     /** The largest group first. Null if there is more to show than edits: a migration, or a change of owners. */
     static @Nullable List<ApiEditGroupDto> of(List<ApiTargetChangeDto> targets) {

@@ -53,7 +53,7 @@ public final class DeviceAlarms implements AlarmSource {
             return;
         }
         found.of(
-                        targets.all(),
+                        targets.all().stream().filter(Site::isAether).toList(),
                         view -> List.of(view.snapshot().transaction(), view.reported(), now),
                         view -> absent(view, now))
                 .forEach(some -> some.forEach(findings::raise));

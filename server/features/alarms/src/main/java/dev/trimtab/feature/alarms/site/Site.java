@@ -21,8 +21,12 @@ record Site(TargetId target, Path path, DataNode config, DataNode state) {
         return targets.all().stream().flatMap(view -> of(view).stream()).toList();
     }
 
+    static boolean isAether(TargetView view) {
+        return view.model().id().name().equals("aether");
+    }
+
     static List<Site> of(TargetView view) {
-        if (!view.model().id().name().equals("aether")) {
+        if (!isAether(view)) {
             return List.of();
         }
         TargetId target = view.snapshot().target();

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.site;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -51,7 +53,7 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
 
     @Override
     public void check(Findings findings) {
-        Map<String, DataNode> states = BackendAlarms.states(targets);
+        Supplier<Map<String, DataNode>> states = Suppliers.memoize(() -> BackendAlarms.states(targets));
         boolean hasDial = DataNode.root(targets.require(TargetId.SYSTEM), Content.CONFIG)
                 .at("system", "telemetry")
                 .entries("dial")
@@ -61,9 +63,12 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
         Set<AlarmId> unknown = new HashSet<>();
         for (TargetView view : targets.all()) {
             List<Site> sites = Site.of(view);
-            DataNode state = states.getOrDefault(view.snapshot().target().value(), DataNode.MISSING);
-            Map<String, List<DataNode>> systems = (sites.isEmpty() ? List.<DataNode>of() : state.entries("system"))
-                    .stream().collect(Collectors.groupingBy(system -> authority(system.text("address"))));
+            if (sites.isEmpty()) {
+                continue;
+            }
+            DataNode state = states.get().getOrDefault(view.snapshot().target().value(), DataNode.MISSING);
+            Map<String, List<DataNode>> systems = state.entries("system").stream()
+                    .collect(Collectors.groupingBy(system -> authority(system.text("address"))));
             for (Site site : sites) {
                 var parts = new Parts(site, systems);
                 userPlanes(site, parts, findings, unmeasured);

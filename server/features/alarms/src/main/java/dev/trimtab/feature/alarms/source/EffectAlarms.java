@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Values that an adapter does not send, or that a system enforces otherwise. */
 public record EffectAlarms(Targets targets, Backends backends) implements AlarmSource {
@@ -35,7 +37,7 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
 
     @Override
     public void check(Findings findings) {
-        Map<String, DataNode> states = BackendAlarms.states(targets);
+
         Set<TargetId> unknown = new HashSet<>();
         for (TargetView view : targets.all()) {
             TargetId target = view.snapshot().target();
@@ -43,7 +45,7 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
                 continue;
             }
             List<Remark> remarks = backends.notInEffect(target).orElse(List.of());
-            String sync = states.getOrDefault(target.value(), DataNode.MISSING).text("sync");
+
             // What is refused has an alarm of its own. A reason names no values, and so tells no reader too much.
             List<String> reasons = remarks.stream()
                     .filter(one -> !one.status().equals("refused"))
@@ -57,11 +59,15 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
                 findings.raise(
                         new Finding(NOT_IN_EFFECT.at(Resource.of(target)), Severity.WARNING, text + reasons.getFirst())
                                 .mendedAt(BackendAlarms.page(target)));
-            } else if (Set.of("", "pending", "unreachable").contains(sync)
-                    && backends.notInEffect(target).isEmpty()) {
+            } else if (backends.notInEffect(target).isEmpty()) {
                 unknown.add(target);
             }
         }
-        findings.keep(id -> unknown.contains(id.target()));
+        Supplier<Map<String, DataNode>> states = Suppliers.memoize(() -> BackendAlarms.states(targets));
+        findings.keep(id -> unknown.contains(id.target())
+                && Set.of("", "pending", "unreachable")
+                        .contains(states.get()
+                                .getOrDefault(id.target().value(), DataNode.MISSING)
+                                .text("sync")));
     }
 }
