@@ -13,7 +13,7 @@ import { SelectorBox } from '../../ui/selector-box';
 import { Sync } from '../../ui/sync';
 
 const PAGE = 100;
-const OUT_OF_SYNC = 'drifted,pending,refused,unreachable,not-verified';
+const OUT_OF_SYNC = 'drifted,pending,refused,unreachable,not-verified,held';
 
 /** Everything that can be configured, and whether it is in effect. */
 @Component({

@@ -13,6 +13,7 @@ import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionRequestDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.util.List;
+import java.util.Objects;
 
 /** {@code set}, {@code delete}, {@code diff} and {@code allocate}. */
 public final class WriteCommands {
@@ -61,7 +62,8 @@ public final class WriteCommands {
         command.runs(api -> {
             Call<?, ?> call = request.get(api);
             return call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION) && change.canAsk()
-                    ? change.make(api, (ObjectNode) call.request().body())
+                    ? change.make(api, (ObjectNode)
+                            Objects.requireNonNull(call.request().body()))
                     : change.send(api, call.request());
         });
     }

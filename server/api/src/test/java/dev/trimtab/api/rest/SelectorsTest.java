@@ -1,12 +1,18 @@
 package dev.trimtab.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.api.rest.http.Urls;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.transaction.Expansion;
+import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -166,6 +172,17 @@ final class SelectorsTest {
         commit(set("region", "/traffic-class[traffic-class-id=a]/qci", 1));
 
         assertThat(as("admin", large).status()).isIn(413, 429);
+    }
+
+    @Test
+    void expansionBeyondTheLimitIsRefused() {
+        var kernel = rest.platform.kernel();
+        var expansion = new Expansion(
+                kernel.reads(), kernel.transactions(), new Principal("writer", Set.of("writers"), "test"));
+        var one = new Operation.Delete(new TargetId("a"), dev.trimtab.model.Path.ROOT);
+        IntStream.range(0, 100_000).forEach(_ -> expansion.of(one));
+
+        assertThatThrownBy(() -> expansion.of(one)).hasMessageContaining("more than 100000 operations");
     }
 
     @Test

@@ -25,7 +25,9 @@ public final class Selector {
         this.requirements = requirements;
     }
 
-    /** @throws dev.trimtab.engine.failure.FailureException with {@code Malformed}, which names the place and the cause */
+    /** Reads one.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed}, which names the place and the cause */
     public static Selector parse(String text) {
         return new Selector(text.strip(), new SelectorParser(text).requirements());
     }

@@ -52,10 +52,11 @@ public final class TargetLabels {
 
     /** The targets that match, in no order. */
     public Stream<TargetId> matching(Selector selector) {
-        return Stream.ofNullable(entries)
-                .flatMap(all -> all.body().stream())
-                .map(entry -> new TargetId(String.valueOf(entry.name().getValue(name))))
-                .filter(target -> selector.matches(of(target)));
+        return entries == null
+                ? Stream.empty()
+                : entries.body().stream()
+                        .map(entry -> new TargetId(String.valueOf(entry.name().getValue(name))))
+                        .filter(target -> selector.matches(of(target)));
     }
 
     /** With those that are built in; none for {@code system}, and for a target that does not exist. */

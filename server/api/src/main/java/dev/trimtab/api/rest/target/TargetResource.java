@@ -40,7 +40,7 @@ public record TargetResource(Configurations configurations, ReadService reads) {
 
     private static final int LIMIT_MAX = 1000;
     private static final List<String> SYNC =
-            List.of("none", "in-sync", "drifted", "pending", "refused", "unreachable", "not-verified");
+            List.of("none", "in-sync", "drifted", "pending", "refused", "unreachable", "not-verified", "held");
 
     public JsonNode list(Call<?> call) {
         Query query = call.query();

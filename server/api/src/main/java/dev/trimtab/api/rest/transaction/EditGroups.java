@@ -42,7 +42,7 @@ final class EditGroups {
         }
         return groups.values().stream()
                 .map(Group::dto)
-                .sorted(Comparator.comparing(ApiEditGroupDto::count).reversed())
+                .sorted(Comparator.comparingInt(ApiEditGroupDto::count).reversed())
                 .toList();
     }
 

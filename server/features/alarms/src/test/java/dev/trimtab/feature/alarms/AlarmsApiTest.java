@@ -286,6 +286,22 @@ class AlarmsApiTest {
     }
 
     @Test
+    void aRuleWithASelectorFollowsTheLabels() {
+        rest.put("/aether/v2.1.x/acme/site/berlin", "{'upf': [{'upf-id': 'a', 'address': 'a.example', 'port': 1}]}");
+        var dropped = new Edit.Put(Path.parse("/site[site-id=berlin]/upf[upf-id=a]/measured/dropped"), "\"101\"", null);
+        rest.platform.kernel().targets().report(new TargetId("acme"), List.of(dropped), Instant.now());
+        rest.put(
+                SYSTEM + "/alarms/rule/drops",
+                "{'model': 'aether', 'selector': '!lab', 'path': '/site/upf/measured/dropped', 'above': 100}");
+        alarm("qualifier", "drops");
+
+        rest.put(SYSTEM + "/targets/target/acme/label/lab", "{'value': 'yes'}");
+
+        await().untilAsserted(() ->
+                assertThat(rest.get(ALARMS).json().findValuesAsText("type")).containsExactly("setting-without-effect"));
+    }
+
+    @Test
     void aRuleHasHysteresisAndKeepsItsAlarmWhileTheValueIsUnknown() {
         String leaf = "/site[site-id=berlin]/upf[upf-id=a]/measured/dropped";
         rest.put("/aether/v2.1.x/acme/site/berlin", "{'upf': [{'upf-id': 'a', 'address': 'a.example', 'port': 1}]}");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.Lines;
 import dev.trimtab.client.ApiClient;
@@ -53,12 +54,13 @@ final class StatusCommand {
                 "It ends with 0 if no alarm needs somebody, with 4 if one does, and with 3 if that is not known.");
         OutputOptions output = command.output();
         var target = command.optionalTarget("only the alarms and rollouts of this target");
+        var selector = command.options(new SelectorOption());
         var least = command.option(
                 "--fail-on SEVERITY",
                 "the least severity that makes it end with 4: ${COMPLETION-CANDIDATES}; any without it",
                 Severity.indeterminate);
         command.runs(api -> {
-            JsonNode status = read(api, target.get());
+            JsonNode status = read(api, target.get(), selector);
             output.print(status, () -> lines(status));
             var alarms = AlarmsDto.of(status);
             if (Stream.of(Severity.values())
@@ -71,8 +73,9 @@ final class StatusCommand {
     }
 
     /** The list of alarms, with the entries of four other lists that concern the caller. */
-    private static JsonNode read(ApiClient api, String target) {
-        var status = (ObjectNode) Call.of(AlarmsApi.LIST_ALARMS)
+    private static JsonNode read(ApiClient api, String target, SelectorOption selector) {
+        Predicate<String> isSelected = selector.isGiven() ? selector.names(api)::contains : _ -> true;
+        var status = (ObjectNode) selector.addTo(Call.of(AlarmsApi.LIST_ALARMS))
                 .query("target", target)
                 .query("limit", 50)
                 .json(api);
@@ -100,6 +103,7 @@ final class StatusCommand {
                 "rollouts",
                 api.send(ROLLOUTS).body(),
                 one -> UNDER_WAY.contains(one.path("status").asText())
+                        && isSelected.test(one.path("target").asText())
                         && (target.isEmpty() || one.path("target").asText().equals(target)));
         return status;
     }
