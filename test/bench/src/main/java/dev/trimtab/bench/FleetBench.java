@@ -4,6 +4,7 @@ import dev.trimtab.fixtures.server.LocalCluster;
 import dev.trimtab.fixtures.server.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class FleetBench {
 
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     private static final Pattern IN_SYNC = Pattern.compile("in-sync");
+    private static final Pattern DEVICE_ALARM = Pattern.compile("an alarm is raised target=\"d");
 
     private final Path folder;
 
@@ -82,8 +84,7 @@ final class FleetBench {
         List<Row> rows = new ArrayList<>();
         double change;
         try (ServerProcess server = Processes.server(place, fleet.serverSettings());
-                var client = new Client(server);
-                var rest = new AdminClient(server)) {
+                var client = new Client(server)) {
             fill(fleet, server);
             change = medianSeconds(round -> client.setLeafOfAll(fleet.size(), "round " + round));
             rows.add(row(
@@ -115,11 +116,12 @@ final class FleetBench {
         return server.processorTime().minus(before).toMillis() / 10.0 / secondsSince(start);
     }
 
-    /** Both times are from the kill. */
+    /** Both times are from the kill. The alarms are those since the cluster began. */
     private static List<Row> failOver(Fleet fleet, Path place) throws IOException {
         double writes;
         double inSync;
         long resent;
+        long alarms = 0;
         try (var cluster = new LocalCluster(place, NODES, launcher(fleet))) {
             int leader = cluster.create().awaitReady();
             fill(fleet, cluster.process(leader));
@@ -137,6 +139,12 @@ final class FleetBench {
                 inSync = secondsSince(killed);
                 resent = fleet.counts().writes() - before.writes();
             }
+            for (int node : cluster.nodes()) {
+                alarms += DEVICE_ALARM
+                        .matcher(Files.readString(cluster.folder(node).resolve("server.log")))
+                        .results()
+                        .count();
+            }
         }
         return List.of(
                 row("fleet.fail-over.writes", fleet, writes, "s", "2 s", 2, 1),
@@ -148,7 +156,8 @@ final class FleetBench {
                         "a plain client",
                         fleet.plainClient().read(),
                         2),
-                row("fleet.fail-over.resent", fleet, (double) resent, "Sets", "one each", fleet.size(), 0));
+                row("fleet.fail-over.resent", fleet, (double) resent, "Sets", "one each", fleet.size(), 0),
+                row("fleet.fail-over.alarms", fleet, (double) alarms, "alarms", "one each", fleet.size(), 0));
     }
 
     private static LocalCluster.Launcher launcher(Fleet fleet) {

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Any number of gNMI devices with the list of the model {@code flat}, behind one port with TLS. The target in the prefix says which is meant. */
 public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
@@ -71,7 +72,7 @@ public final class FleetDevices extends gNMIGrpc.gNMIImplBase {
         }
 
         @Override
-        public void transportTerminated(@org.jspecify.annotations.Nullable Attributes attributes) {
+        public void transportTerminated(@Nullable Attributes attributes) {
             if (attributes != null && attributes.get(COUNTED) != null) {
                 connections.decrementAndGet();
             }
