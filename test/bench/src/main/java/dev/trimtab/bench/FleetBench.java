@@ -124,6 +124,7 @@ final class FleetBench {
         long alarms = 0;
         try (var cluster = new LocalCluster(place, NODES, launcher(fleet))) {
             int leader = cluster.create().awaitReady();
+            Processes.addFlatModel(cluster.process(leader));
             fill(fleet, cluster.process(leader));
             ServerProcess follower = cluster.process(leader % NODES + 1);
             try (var client = new Client(follower);
@@ -160,11 +161,12 @@ final class FleetBench {
                 row("fleet.fail-over.alarms", fleet, (double) alarms, "alarms", "one each", fleet.size(), 0));
     }
 
+    /** With the cache for quick starts, as in {@link ClusterBench}. */
     private static LocalCluster.Launcher launcher(Fleet fleet) {
         return new LocalCluster.Launcher() {
             @Override
             public List<String> command(int node) {
-                return Processes.serverCommand();
+                return Processes.up();
             }
 
             @Override
