@@ -35,7 +35,7 @@ public record TargetChange(
         Optional<List<Edit>> requested,
         Map<String, Boolean> sharesBefore,
         Map<Path, Set<String>> ownedLists) {
-    /** In {@code sharesBefore}, if the renderer has replaced the output of an earlier release, or has brought that back. It names no claimed node. */
+    /** In {@code sharesBefore}, if the renderer has replaced the output of an earlier release, or has brought that back. It names no node. */
     public static final String REDEPLOYED = "/";
 
     /** In {@code ownedLists}, for a list that ceases to be owned. */
