@@ -14,6 +14,8 @@ export const routes: Routes = [
       { path: '', pathMatch: 'full', title: 'Start', loadComponent: () => import('./pages/start/start').then(m => m.StartPage) },
       { path: 'targets', title: 'Targets', loadComponent: () => import('./pages/targets/targets').then(m => m.TargetsPage) },
       { path: 'new-target', title: 'New target', loadComponent: () => import('./pages/targets/new-target').then(m => m.NewTarget) },
+      { path: 'targets-from-file', title: 'Add targets', loadComponent: () => import('./pages/targets/targets-from-file').then(m => m.TargetsFromFile) },
+      { path: 'ask', title: 'Ask', loadComponent: () => import('./pages/ask/ask').then(m => m.AskPage) },
       { path: 'new-target/:model', title: 'Set up', loadComponent: () => import('./pages/setup/new-setup').then(m => m.NewSetupPage) },
       { path: 'targets/:target', loadComponent: () => import('./pages/configuration/configuration').then(m => m.ConfigurationPage) },
       { path: 'targets/:target/backend', title: 'Backend', loadComponent: () => import('./pages/backend/backend').then(m => m.BackendPage) },

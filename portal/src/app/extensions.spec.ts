@@ -85,7 +85,7 @@ async function offers(me: { features?: string[]; refusedSettings?: string[] }): 
 
 /** What goes with each feature. */
 const OWN: Record<string, string[]> = {
-  alarms: ['menu Alarm rules', 'menu Alarm routes', 'search /', 'search /system/alarms', 'request /api/v1/alarms'],
+  alarms: ['menu Compliance', 'search /compliance', 'route compliance', 'menu Alarm rules', 'menu Alarm routes', 'search /', 'search /system/alarms', 'request /api/v1/alarms'],
   approvals: [
     'menu Approvals',
     'search /approvals',

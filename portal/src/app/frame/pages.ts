@@ -75,6 +75,7 @@ export class Pages {
       this.group('Operate', [
         { name: 'Start', link: '/', words: this.session.has('alarms') ? 'home alarms status' : 'home status', rank: 10 },
         { name: 'Targets', link: '/targets', rank: 20 },
+        { name: 'Ask', link: '/ask', words: 'question query report', rank: 25 },
         { name: 'Workflows', link: '/workflows', rank: 40 },
         { name: 'History', link: '/history', words: 'transactions undo rollback' },
         { name: 'Changes', link: '/changes', words: 'review commit', isUnlisted: true },
@@ -95,6 +96,7 @@ export class Pages {
           { name: 'Nodes', link: '/nodes', words: 'cluster leader' },
           { name: 'Backup and settings', link: '/server', words: 'version' },
           { name: 'New target', link: '/new-target', words: 'add', isUnlisted: true },
+          { name: 'Add targets from a file', link: '/targets-from-file', words: 'csv xlsx netbox', isUnlisted: true },
           { name: 'New model', link: '/new-model', words: 'add yang', isUnlisted: true },
         ]),
     ].filter(group => group !== false),

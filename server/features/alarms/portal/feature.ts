@@ -2,7 +2,9 @@ import { Extension, setting } from '@portal/ui/extension';
 
 /** The list of alarms is part of the portal's first page, whose heading depends on it. */
 export const FEATURE: Extension = {
+  routes: [{ path: 'compliance', title: 'Compliance', loadComponent: () => import('./compliance').then(m => m.CompliancePage) }],
   menu: [
+    { group: 'Operate', rank: 26, name: 'Compliance', link: '/compliance', words: 'violations' },
     { group: 'This server', rank: 40, name: 'Alarm rules', ...setting('/system/alarms/rule'), words: 'thresholds' },
     {
       group: 'This server',

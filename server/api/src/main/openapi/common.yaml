@@ -89,6 +89,10 @@ components:
         Chooses targets by their labels, as in Kubernetes: `region=north,role in (leaf,spine),!lab`. `*` is all. Every target has the labels
         `trimtab/name`, `trimtab/model` and `trimtab/version`. It matches only what you may read; if that is nothing, the answer is 404.
       schema: {type: string, minLength: 1, maxLength: 4096}
+    offset: {name: offset, in: query, description: How many to skip; for the next page., schema: {type: integer, minimum: 0, default: 0}}
+    rows-limit: {name: limit, in: query, description: How many rows at most., schema: {type: integer, minimum: 1, maximum: 10000, default: 1000}}
+    rows-cursor: {name: cursor, in: query, description: '`next` of the page before.', schema: {type: string}}
+    rows-format: {name: format, in: query, description: 'CSV has all rows, and takes no limit or cursor.', schema: {type: string, enum: [json, csv], default: json}}
     required-path:
       name: path
       in: query

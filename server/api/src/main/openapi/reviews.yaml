@@ -183,8 +183,13 @@ paths:
       x-right: known
       tags: [approvals]
       summary: List the requests for approval that you have made or may read all of
+      parameters: &request-list
+        - {name: status, in: query, description: 'Only those with one of these, such as `waiting,approved`.', schema: {type: string}}
+        - {$ref: '#/components/parameters/selector'}
+        - {$ref: '#/components/parameters/offset'}
+        - {$ref: '#/components/parameters/limit'}
       responses:
-        <<: *read
+        <<: *read-one
         '200':
           description: The newest first.
           content:
@@ -195,6 +200,7 @@ paths:
                 required: [approvals]
                 properties:
                   approvals: {type: array, items: {$ref: '#/components/schemas/Approval'}}
+                  total: {type: integer, description: 'With a limit: how many all pages have together.'}
     post:
       operationId: requestApproval
       x-right: administers
@@ -297,8 +303,9 @@ paths:
       x-right: known
       tags: [change-requests]
       summary: List the change requests that you have made or may read all of
+      parameters: *request-list
       responses:
-        <<: *read
+        <<: *read-one
         '200':
           description: The newest first.
           content:
@@ -309,6 +316,7 @@ paths:
                 required: [changeRequests]
                 properties:
                   changeRequests: {type: array, items: {$ref: '#/components/schemas/Approval'}}
+                  total: {type: integer, description: 'With a limit: how many all pages have together.'}
     post:
       operationId: createChangeRequest
       x-right: administers

@@ -153,8 +153,12 @@ paths:
       x-right: known
       tags: [transactions]
       summary: List the commits that wait for confirmation
+      parameters:
+        - {$ref: '#/components/parameters/selector'}
+        - {$ref: '#/components/parameters/offset'}
+        - {$ref: '#/components/parameters/limit'}
       responses:
-        <<: *read
+        <<: *read-one
         '200':
           description: Those of which you may see a target, the nearest deadline first.
           content:
@@ -165,6 +169,7 @@ paths:
                 required: [commits]
                 properties:
                   commits: {type: array, items: {$ref: '#/components/schemas/ApiPendingCommit'}}
+                  total: {type: integer, description: 'With a limit: how many all pages have together.'}
   /api/v1/pending-commits/{id}/confirm:
     parameters: &pending-commit
       - {name: id, in: path, required: true, description: The id of the commit., schema: {type: string}}

@@ -48,6 +48,56 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Alarm'}
+  /api/v1/compliance-rules:
+    get:
+      operationId: listComplianceRules
+      x-right: known
+      tags: [alarms]
+      summary: List the compliance rules, and count their violations
+      description: Those that you may read in `/system/alarms/compliance-rule`. They count only what you may read.
+      responses:
+        <<: *read
+        '200':
+          description: The rules, by name.
+          content:
+            application/json:
+              schema:
+                title: ComplianceRules
+                type: object
+                required: [rules]
+                properties:
+                  rules:
+                    type: array
+                    items:
+                      title: ComplianceRule
+                      type: object
+                      required: [name, selector, path, filter, targets, violations, unchecked]
+                      properties:
+                        name: {type: string}
+                        selector: {type: string}
+                        path: {type: string}
+                        filter: {type: string}
+                        targets: {type: integer}
+                        violations: {type: integer}
+                        unchecked: {type: integer, description: The targets for which the answer is missing or incomplete.}
+  /api/v1/compliance-rules/{name}/violations:
+    get:
+      operationId: listViolations
+      x-right: known
+      tags: [alarms]
+      summary: List the violations of a compliance rule
+      parameters:
+        - {name: name, in: path, required: true, description: The rule., schema: {type: string}}
+        - {$ref: '#/components/parameters/rows-limit'}
+        - {$ref: '#/components/parameters/rows-cursor'}
+        - {$ref: '#/components/parameters/rows-format'}
+      responses:
+        <<: *read-one
+        '200':
+          description: Those that you may read, by target and path.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Rows'}}
+            text/csv: {schema: {type: string}}
 
 components:
   schemas:

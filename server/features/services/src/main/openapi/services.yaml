@@ -32,6 +32,8 @@ paths:
       parameters:
         - {name: target, in: query, description: Only those that this target holds., schema: {type: string}}
         - {name: path, in: query, description: Only the one at this path., schema: {type: string}}
+        - {$ref: '#/components/parameters/selector'}
+        - {name: status, in: query, description: 'Only those with one of these, such as `drifted,refused`.', schema: {type: string}}
         - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - {name: after, in: query, description: The `next` of the page before., schema: {type: string}}
       responses:

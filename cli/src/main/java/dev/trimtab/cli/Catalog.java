@@ -8,6 +8,7 @@ import dev.trimtab.cli.account.PolicyCommand;
 import dev.trimtab.cli.backup.FindBackupCommand;
 import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.config.ApplyCommand;
+import dev.trimtab.cli.config.AskCommand;
 import dev.trimtab.cli.config.CallCommand;
 import dev.trimtab.cli.config.EditCommand;
 import dev.trimtab.cli.config.ReadCommands;
@@ -45,6 +46,7 @@ final class Catalog {
             Job.READ.declare(1, "get", ReadCommands::get),
             Job.READ.declare(2, "explain", ReadCommands::explain),
             Job.READ.declare(3, "pick", ReadCommands::pick),
+            Job.READ.declare(4, "ask", AskCommand::declare),
             Job.CHANGE.declare(1, "set", WriteCommands::set),
             Job.CHANGE.declare(2, "delete", WriteCommands::delete),
             Job.CHANGE.command(3, "edit", EditCommand::new),

@@ -2,6 +2,7 @@ package dev.trimtab.cli.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.PageOptions;
 import dev.trimtab.cli.common.TargetFilter;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.Names;
@@ -25,10 +26,14 @@ public final class PendingCommands {
     public static void pending(Declaration pending) {
         pending.describe("Lists the commits that wait for confirmation; confirms, cancels or extends one.");
         var filter = pending.options(new TargetFilter());
+        var page = pending.options(new PageOptions());
         pending.printsJson(
                 api -> filter.narrow(
-                        Call.of(TransactionsApi.LIST_PENDING_COMMITS).json(api), "commits", "targets"),
-                list -> table(PendingCommitsDto.of(list).commits()));
+                        page.addTo(Call.of(TransactionsApi.LIST_PENDING_COMMITS))
+                                .json(api),
+                        "commits",
+                        "targets"),
+                list -> PageOptions.withTotal(table(PendingCommitsDto.of(list).commits()), list, "commits"));
         ShowVerb.addTo(pending, Names.PENDING_COMMITS, "pending commit", "ID");
 
         new Decision(pending.verb("confirm", "Keeps the change, and unlocks its targets."))

@@ -1,7 +1,9 @@
 package dev.trimtab.cli.request;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.PageOptions;
 import dev.trimtab.cli.common.TargetFilter;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.client.Json;
@@ -9,12 +11,13 @@ import dev.trimtab.contract.Endpoint;
 import dev.trimtab.contract.reviews.ApprovalCommentDto;
 import dev.trimtab.contract.reviews.ApprovalDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
-import java.util.Set;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** {@code requests} and {@code approvals}, which have the same verbs. */
 public final class RequestCommands {
-    private static final Set<String> OPEN = Set.of("waiting", "approved");
+    private static final List<String> OPEN = List.of("waiting", "approved");
 
     private RequestCommands() {}
 
@@ -42,10 +45,15 @@ public final class RequestCommands {
     private static void list(Declaration noun, Endpoint<?, ?> endpoint, String member) {
         var filter = noun.options(new TargetFilter());
         var all = noun.flag("--all", "also those that have ended");
+        var page = noun.options(new PageOptions());
         noun.printsJson(
                 api -> {
                     ObjectNode shown = Json.object();
-                    filter.narrow(Call.of(endpoint).json(api), member, "targets")
+                    JsonNode answer = page.addTo(Call.of(endpoint))
+                            .filter("status", all.get() || !page.isPaged() ? "" : String.join(",", OPEN))
+                            .json(api);
+                    Optional.ofNullable(answer.get("total")).ifPresent(total -> shown.set("total", total));
+                    filter.narrow(answer, member, "targets")
                             .path(member)
                             .valueStream()
                             .filter(request -> all.get()
@@ -53,8 +61,13 @@ public final class RequestCommands {
                             .forEach(shown.putArray(member)::add);
                     return shown;
                 },
-                shown -> RequestText.table(
-                        shown.path(member).valueStream().map(ApprovalDto::of).toList()));
+                shown -> PageOptions.withTotal(
+                        RequestText.table(shown.path(member)
+                                .valueStream()
+                                .map(ApprovalDto::of)
+                                .toList()),
+                        shown,
+                        member));
     }
 
     private static void show(Declaration noun, Endpoint<Void, ApprovalDto> endpoint) {

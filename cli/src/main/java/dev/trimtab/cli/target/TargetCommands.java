@@ -55,6 +55,7 @@ public final class TargetCommands {
                             : Call.of(TargetsApi.GET_TARGET, name.get()).json(api);
                 },
                 answer -> name.get().isEmpty() ? table(TargetListDto.of(answer)) : BackendState.lines(answer));
+        TargetsAddCommand.addTo(targets);
     }
 
     private static List<String> table(TargetListDto list) {

@@ -95,6 +95,7 @@ final class FleetBench {
                     "one each",
                     fleet.size(),
                     1));
+            rows.add(row("fleet.server.ask", fleet, medianSeconds(_ -> ask(server)), "s", "1 s", 1, 1));
             rows.add(row("fleet.server.heap", fleet, server.heapBytes() / 1e6, "MB", "1.2 GB", 1200, 1));
             rows.add(row("fleet.server.idle", fleet, idlePercent(server), "% core", "15 %", 15, 1));
         }
@@ -107,6 +108,16 @@ final class FleetBench {
                 fleet.plainClient().change(),
                 2));
         return rows;
+    }
+
+    /** Every entry of every device matches. */
+    private static void ask(ServerProcess server) {
+        try (var rest = new AdminClient(server)) {
+            String answer = rest.send("GET", "/api/v1/rows?selector=fleet&path=/y&filter=b!=wanted", "");
+            if (!answer.contains("\"unchecked\":[]")) {
+                throw new IllegalStateException("not every device was asked: " + answer);
+            }
+        }
     }
 
     private static double idlePercent(ServerProcess server) {

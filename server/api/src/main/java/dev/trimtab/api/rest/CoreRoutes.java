@@ -9,12 +9,14 @@ import dev.trimtab.api.rest.data.FindResource;
 import dev.trimtab.api.rest.data.FormResource;
 import dev.trimtab.api.rest.data.ModelWrites;
 import dev.trimtab.api.rest.data.PickResource;
+import dev.trimtab.api.rest.data.QuestionResource;
 import dev.trimtab.api.rest.http.ForPrincipal;
 import dev.trimtab.api.rest.identity.AccountResource;
 import dev.trimtab.api.rest.identity.AuditResource;
 import dev.trimtab.api.rest.identity.ProviderResource;
 import dev.trimtab.api.rest.identity.RightsResource;
 import dev.trimtab.api.rest.identity.SessionResource;
+import dev.trimtab.api.rest.inventory.TargetImportResource;
 import dev.trimtab.api.rest.model.ApiPage;
 import dev.trimtab.api.rest.model.Hints;
 import dev.trimtab.api.rest.model.MigrationResource;
@@ -37,6 +39,7 @@ import dev.trimtab.api.rest.transaction.TransactionResource;
 import dev.trimtab.api.rest.transaction.TransactionWrites;
 import dev.trimtab.api.rest.workflow.WorkflowInstanceResource;
 import dev.trimtab.api.rest.workflow.WorkflowResource;
+import dev.trimtab.contract.fleet.FleetApi;
 import dev.trimtab.contract.identity.IdentityApi;
 import dev.trimtab.contract.models.ModelsApi;
 import dev.trimtab.contract.reviews.ApprovalsDto;
@@ -158,6 +161,7 @@ final class CoreRoutes {
         ModelWrites entries = api.writes(NodeUrls.OF_TARGETS);
         routes.answerJson(TargetsApi.LIST_TARGETS, targets::list);
         routes.delegate(TargetsApi.ADD_TARGET, entries::post);
+        routes.handle(FleetApi.ADD_TARGETS, new TargetImportResource(services.kernel(), changes)::post);
         routes.answerJson(TargetsApi.GET_TARGET, targets::get);
         routes.delegate(TargetsApi.UPDATE_TARGET, entries::patch);
         routes.delegate(TargetsApi.DELETE_TARGET, entries::delete);
@@ -195,6 +199,8 @@ final class CoreRoutes {
         var find = new FindResource(api.configurations());
         routes.answer(TargetsApi.LIST_REFERENCES, find::references);
         routes.answer(TargetsApi.SEARCH, find::search);
+        routes.handle(
+                FleetApi.ASK_TARGETS, new QuestionResource(services.kernel().reads())::get);
         var picks = new PickResource(api.configurations(), services.picks());
         var forms = new FormResource(services.changeSets(), services.kernel().transactions(), picks);
         routes.answer(TargetsApi.GET_PICK_LIST, picks::get);
@@ -209,7 +215,10 @@ final class CoreRoutes {
         routes.handle(TransactionsApi.COMMIT_TRANSACTION, new TransactionWrites(changes, services.changeSets())::post);
         routes.answer(TransactionsApi.GET_TRANSACTION, transactions::get);
         routes.handle(TransactionsApi.ROLL_BACK_TRANSACTION, transactions::rollBack);
-        var commits = new PendingCommitResource(services.kernel().transactions().confirmedCommits(), changes);
+        var commits = new PendingCommitResource(
+                services.kernel().transactions().confirmedCommits(),
+                services.kernel().reads(),
+                changes);
         routes.answer(TransactionsApi.LIST_PENDING_COMMITS, commits::list);
         routes.handle(TransactionsApi.CONFIRM_COMMIT, commits::confirm);
         routes.handle(TransactionsApi.CANCEL_COMMIT, commits::cancel);
@@ -243,16 +252,18 @@ final class CoreRoutes {
         routes.handle(ReviewsApi.COMMIT_CHANGE_SET, call -> sets.commit(call, call.param("id"), ""));
         var warnings = new ApproverWarnings(
                 services.base().identities().people(), services.kernel().authorizer());
-        var requests = new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, false);
-        routes.answer(ReviewsApi.LIST_CHANGE_REQUESTS, call -> new ChangeRequestsDto(requests.list(call)));
+        var requests = new ChangeRequestResource(
+                services.changeRequests(), services.kernel().reads(), services.history(), sets, warnings, false);
+        routes.answer(ReviewsApi.LIST_CHANGE_REQUESTS, call -> requests.list(call, ChangeRequestsDto::new));
         routes.answer(ReviewsApi.CREATE_CHANGE_REQUEST, requests::request);
         routes.answer(ReviewsApi.GET_CHANGE_REQUEST, requests::get);
         routes.handle(ReviewsApi.WITHDRAW_CHANGE_REQUEST, requests::withdraw);
         routes.answer(ReviewsApi.APPROVE_CHANGE_REQUEST, call -> requests.decide(call, true));
         routes.answer(ReviewsApi.REJECT_CHANGE_REQUEST, call -> requests.decide(call, false));
         routes.handle(ReviewsApi.COMMIT_CHANGE_REQUEST, requests::commit);
-        var approvals = new ChangeRequestResource(services.changeRequests(), services.history(), sets, warnings, true);
-        routes.answer(ReviewsApi.LIST_APPROVALS, call -> new ApprovalsDto(approvals.list(call)));
+        var approvals = new ChangeRequestResource(
+                services.changeRequests(), services.kernel().reads(), services.history(), sets, warnings, true);
+        routes.answer(ReviewsApi.LIST_APPROVALS, call -> approvals.list(call, ApprovalsDto::new));
         routes.answer(ReviewsApi.REQUEST_APPROVAL, approvals::request);
         routes.answer(ReviewsApi.GET_APPROVAL, approvals::get);
         routes.handle(ReviewsApi.WITHDRAW_APPROVAL, approvals::withdraw);

@@ -14,7 +14,7 @@ public sealed interface Filter {
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed}, naming the place of the mistake
      */
     static Filter parse(Instance list, String text) {
-        return new FilterParser(list, text).filter();
+        return new FilterParser(list, text, name -> LeafPath.of(list, name)).filter();
     }
 
     boolean matches(VisibleList sight, DataContainerNode entry);

@@ -5,6 +5,7 @@ import dev.trimtab.engine.type.InvalidValueException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,12 +29,15 @@ final class FilterParser {
             Pattern.compile("\\s*(?:([()]|!=|<=|>=|[=<>])|('[^']*'|\"[^\"]*\")|([^\\s()=<>!'\"]+))\\s*");
 
     private final Instance list;
+    private final Function<String, LeafPath> leaves;
     private final List<String> words = new ArrayList<>();
     private int at;
     private int level;
 
-    FilterParser(Instance list, String text) {
+    /** @param leaves finds the leaf of a name */
+    FilterParser(Instance list, String text, Function<String, LeafPath> leaves) {
         this.list = list;
+        this.leaves = leaves;
         if (text.length() > LENGTH_MAX) {
             throw LeafPath.malformed(list, "the filter has more than " + LENGTH_MAX + " characters");
         }
@@ -103,7 +107,7 @@ final class FilterParser {
                 throw wrong("a ')' is missing");
             }
         } else {
-            filter = test(LeafPath.of(list, next("a leaf")));
+            filter = test(leaves.apply(next("a leaf")));
         }
         level--;
         return filter;

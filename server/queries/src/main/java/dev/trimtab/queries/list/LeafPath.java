@@ -70,8 +70,39 @@ record LeafPath(List<SchemaNode> steps) {
         return new Search(sight, test).below(entry, 0, path, sight.id(entry));
     }
 
+    boolean isState() {
+        return !leaf().config();
+    }
+
+    /** Whether the reader would see every value that an entry has there. It does not depend on the values. */
+    boolean isReadable(VisibleList sight, DataContainerNode entry) {
+        Path path = sight.path(entry);
+        for (SchemaNode step : steps) {
+            path = path.child(PathResolver.pathName(step));
+            if (step.kind() == Kind.LIST) {
+                return sight.visibility().seesAllOf(path);
+            }
+            if (!step.isKey() && !sight.visibility().visible(path)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** All values in canonical form; null if there is none. */
+    @Nullable
+    String text(VisibleList sight, DataContainerNode entry) {
+        List<String> all = new ArrayList<>();
+        any(sight, entry, value -> {
+            all.add(leaf().type().canonical(value));
+            return false;
+        });
+        return all.isEmpty() ? null : String.join(", ", all);
+    }
+
     /** One value; null if there is none. */
-    @Nullable Object first(VisibleList sight, DataContainerNode entry) {
+    @Nullable
+    Object first(VisibleList sight, DataContainerNode entry) {
         var found = new Object[1];
         any(sight, entry, value -> {
             found[0] = value;

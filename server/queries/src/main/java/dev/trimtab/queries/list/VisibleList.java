@@ -54,7 +54,11 @@ record VisibleList(Instance list, Visibility visibility, Existence existence) {
     }
 
     /** The entry's place; null where nobody will ask for it. */
-    @Nullable YangInstanceIdentifier id(DataContainerNode entry) {
+    @Nullable
+    YangInstanceIdentifier id(DataContainerNode entry) {
+        if (list.path().isRoot()) {
+            return list.id();
+        }
         return existence.isConditional(list.schema()) && entry instanceof MapEntryNode keyed
                 ? list.id().node(keyed.name())
                 : null;

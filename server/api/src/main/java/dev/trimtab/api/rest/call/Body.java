@@ -63,4 +63,24 @@ public final class Body {
             throw new ClientLeftException(e);
         }
     }
+
+    /** @throws ProblemException with status 413 for a file that is too large, and 415 for a form */
+    static byte[] file(Context ctx, int bytesMax) {
+        if (ctx.isMultipart()) {
+            throw ProblemException.ofStatus(
+                    415, "the body is the file itself, not a form; with curl, use --data-binary @FILE");
+        }
+        try {
+            byte[] bytes = ctx.req().getContentLengthLong() > bytesMax
+                    ? null
+                    : ctx.bodyInputStream().readNBytes(bytesMax + 1);
+            if (bytes == null || bytes.length > bytesMax) {
+                throw ProblemException.ofStatus(
+                        413, "the file has more than " + bytesMax + " bytes; import it in parts");
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw new ClientLeftException(e);
+        }
+    }
 }

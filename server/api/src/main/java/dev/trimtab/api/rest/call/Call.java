@@ -64,6 +64,11 @@ public final class Call<B> {
         return Body.read(ctx.bodyAsBytes(), endpoint);
     }
 
+    /** Reads a body that is a file, once. */
+    public byte[] file(int bytesMax) {
+        return Body.file(ctx, bytesMax);
+    }
+
     /** Sends a record, a list of records or a JSON tree. */
     public void answer(Object body) {
         if (!endpoint.isCacheable()) {

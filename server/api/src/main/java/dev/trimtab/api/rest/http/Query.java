@@ -104,6 +104,16 @@ public final class Query {
         throw Json.malformed("query parameter '" + name + "' is '" + text + "', not " + min + " to " + max);
     }
 
+    /** Some of the known words, with commas between them; all of them if the parameter is not there. */
+    public List<String> words(String name, List<String> known) {
+        String text = text(name);
+        List<String> words = text == null ? known : List.of(text.split(",", -1));
+        if (!known.containsAll(words)) {
+            throw Json.malformed("query parameter '" + name + "' is '" + text + "'; known are " + known);
+        }
+        return words;
+    }
+
     /** The parameter {@code selector}, for {@code ReadService.select}; empty where it is not given. */
     public Optional<Selector> selector() {
         return Optional.ofNullable(text("selector")).map(Selector::parse);

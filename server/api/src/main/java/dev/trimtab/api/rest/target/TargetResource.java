@@ -89,14 +89,10 @@ public record TargetResource(Configurations configurations, ReadService reads) {
     }
 
     private Predicate<TargetId> inSync(Call<?> call) {
-        String text = call.query().text("sync");
-        if (text == null) {
+        if (call.query().text("sync") == null) {
             return _ -> true;
         }
-        List<String> wanted = List.of(text.split(",", -1));
-        if (!SYNC.containsAll(wanted)) {
-            throw Json.malformed("query parameter 'sync' is '" + text + "'; known are " + SYNC);
-        }
+        List<String> wanted = call.query().words("sync", SYNC);
         return target -> reads.observed(call.principal(), TargetOperations.path(target))
                 .filter(state -> wanted.contains(Json.read(state.getBytes(StandardCharsets.UTF_8))
                         .path("sync")

@@ -14,6 +14,7 @@ import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import dev.trimtab.reviews.changerequest.ChangeRequest;
@@ -25,6 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes that wait for reviewers: {@code /api/v1/change-requests}.
@@ -33,6 +38,7 @@ import java.util.TreeMap;
  */
 public record ChangeRequestResource(
         ChangeRequests requests,
+        ReadService reads,
         History history,
         ChangeSetResource sets,
         ApproverWarnings warnings,
@@ -50,11 +56,20 @@ public record ChangeRequestResource(
         return view;
     }
 
-    public List<ApprovalDto> list(Call<?> call) {
-        return requests.all(call.principal()).stream()
-                .filter(this::has)
-                .map(ChangeRequestResource::summary)
+    /** @param answer gets the page and the total */
+    public <T> T list(Call<?> call, BiFunction<List<ApprovalDto>, @Nullable Integer, T> answer) {
+        List<String> known = Stream.of(ChangeRequest.Status.values())
+                .map(ChangeRequest.Status::word)
                 .toList();
+        List<String> wanted = call.query().words("status", known);
+        Predicate<Stream<String>> isSelected = ListChoice.selected(call, reads);
+        List<View> all = requests.all(call.principal()).stream()
+                .filter(view -> has(view)
+                        && wanted.contains(view.status().word())
+                        && isSelected.test(view.request().targets().stream()))
+                .toList();
+        return answer.apply(
+                each(ListChoice.page(call, all), ChangeRequestResource::summary), ListChoice.total(call, all));
     }
 
     public ApprovalDto request(Call<NewChangeRequestDto> call) {

@@ -11,17 +11,26 @@ import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.contract.common.ApiPendingCommitDto;
 import dev.trimtab.contract.transactions.PendingCommitsDto;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.transaction.ConfirmedCommits;
 import dev.trimtab.core.transaction.PendingCommit;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Commits that wait for their confirmation: {@code /api/v1/pending-commits}. */
-public record PendingCommitResource(ConfirmedCommits commits, Changes changes) {
+public record PendingCommitResource(ConfirmedCommits commits, ReadService reads, Changes changes) {
     public PendingCommitsDto list(Call<?> call) {
-        return new PendingCommitsDto(each(commits.all(call.principal()), PendingCommitResource::dto));
+        Predicate<Stream<String>> isSelected = ListChoice.selected(call, reads);
+        List<PendingCommit> all = commits.all(call.principal()).stream()
+                .filter(commit -> isSelected.test(commit.targets().stream().map(TargetId::value)))
+                .toList();
+        return new PendingCommitsDto(
+                each(ListChoice.page(call, all), PendingCommitResource::dto), ListChoice.total(call, all));
     }
 
     public void confirm(Call<?> call) {

@@ -7,6 +7,7 @@ import dev.trimtab.core.feed.Setting;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetLabels;
+import dev.trimtab.feature.alarms.compliance.ComplianceRule;
 import dev.trimtab.feature.alarms.list.Selection;
 import dev.trimtab.feature.alarms.list.Shelf;
 import dev.trimtab.feature.alarms.route.Route;
@@ -22,7 +23,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /system/alarms}. */
-record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings network, Routes.Settings routes) {
+record AlarmSettings(
+        List<Shelf> shelves,
+        List<AlarmRule> rules,
+        List<ComplianceRule> compliance,
+        NetworkSettings network,
+        Routes.Settings routes) {
     static SystemSection<AlarmSettings> section(Targets targets) {
         return SystemSection.of(targets, "alarms", AlarmSettings.class);
     }
@@ -31,6 +37,7 @@ record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings
     static AlarmSettings of(
             @Setting("shelf") List<Shelf> shelves,
             List<AlarmRule> rules,
+            List<ComplianceRule> complianceRules,
             NetworkSettings network,
             List<Route> routes,
             List<String> hosts,
@@ -39,6 +46,7 @@ record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings
         return new AlarmSettings(
                 sorted(shelves, Shelf::name),
                 sorted(rules, AlarmRule::name),
+                sorted(complianceRules, ComplianceRule::name),
                 network,
                 new Routes.Settings(sorted(routes, Route::name), hosts, portal));
     }
@@ -48,6 +56,7 @@ record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings
         return new AlarmSettings(
                 each(shelves, one -> one.in(labels)),
                 each(rules, one -> one.in(labels)),
+                each(compliance, one -> one.in(labels)),
                 network,
                 new Routes.Settings(each(routes.routes(), one -> one.in(labels)), routes.hosts(), routes.portal()));
     }
@@ -57,6 +66,7 @@ record AlarmSettings(List<Shelf> shelves, List<AlarmRule> rules, NetworkSettings
         Map<Path, Selection> all = new HashMap<>();
         shelves.forEach(one -> all.put(SettingsCheck.entry("shelf", one.name()), one.selection()));
         rules.forEach(one -> all.put(SettingsCheck.entry("rule", one.name()), one.selection()));
+        compliance.forEach(one -> all.put(one.entry(), one.selection()));
         routes.routes().forEach(one -> all.put(one.path(), one.selection()));
         all.values().removeIf(Selection.NONE::equals);
         return all;

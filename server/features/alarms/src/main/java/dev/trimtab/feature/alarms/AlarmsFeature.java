@@ -18,6 +18,9 @@ import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.feature.alarms.compliance.ComplianceAlarms;
+import dev.trimtab.feature.alarms.compliance.ComplianceResource;
+import dev.trimtab.feature.alarms.compliance.Violations;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
 import dev.trimtab.feature.alarms.list.AlarmList;
@@ -56,6 +59,7 @@ public final class AlarmsFeature implements Feature {
     private final SystemSection<AlarmSettings> section;
     private final ProbeAlarms probes;
     private final Routes routes;
+    private final Violations violations;
     private final List<AlarmSource> own;
     /** Made when all features have named their sources. */
     private final Supplier<Running> running = Suppliers.memoize(this::begin);
@@ -93,12 +97,14 @@ public final class AlarmsFeature implements Feature {
         probes = new ProbeAlarms(targets, network, access, kernel.clock());
         routes = new Routes(
                 kernel, logins, changeRequests, workflows, () -> configured().routes());
+        violations = new Violations(kernel.store());
         own = List.of(
                 new BackendAlarms(targets, kernel.clock(), kernel.clock().instant()),
                 new EffectAlarms(targets, backends),
                 new ServerAlarms(kernel, supervisor, workflows, disk),
                 new NodeAlarms(cluster, kernel.clock()),
                 new RuleAlarms(targets, () -> configured().rules()),
+                new ComplianceAlarms(kernel, () -> configured().compliance(), violations),
                 new SettingsAlarms(targets, kernel.models(), this::configured),
                 new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
@@ -163,6 +169,9 @@ public final class AlarmsFeature implements Feature {
         var resource = new AlarmResource(kernel, now.list(), now.sources(), now::advice);
         api.routes().answer(AlarmsApi.LIST_ALARMS, resource::list);
         api.routes().answer(AlarmsApi.GET_ALARM, resource::get);
+        var compliance = new ComplianceResource(kernel, () -> configured().compliance(), violations);
+        api.routes().answer(AlarmsApi.LIST_COMPLIANCE_RULES, compliance::list);
+        api.routes().handle(AlarmsApi.LIST_VIOLATIONS, compliance::report);
     }
 
     @Override

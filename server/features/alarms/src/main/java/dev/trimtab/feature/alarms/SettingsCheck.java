@@ -20,6 +20,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
+import dev.trimtab.feature.alarms.compliance.ComplianceRule;
 import dev.trimtab.feature.alarms.list.AlarmTree;
 import dev.trimtab.feature.alarms.list.Selection;
 import dev.trimtab.feature.alarms.list.Shelf;
@@ -28,6 +29,7 @@ import dev.trimtab.feature.alarms.route.Route;
 import dev.trimtab.feature.alarms.source.AlarmRule;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +79,9 @@ record SettingsCheck(
         for (AlarmRule rule : added(before.rules(), after.rules())) {
             problem(rule).ifPresent(problem -> refuse.accept(entry("rule", rule.name()), problem));
         }
+        for (ComplianceRule rule : added(before.compliance(), after.compliance())) {
+            rule.problem(modelsOf(rule, write)).ifPresent(problem -> refuse.accept(rule.entry(), problem));
+        }
         for (Shelf shelf : added(before.shelves(), after.shelves())) {
             problems(shelf, write).forEach(problem -> refuse.accept(entry("shelf", shelf.name()), problem));
         }
@@ -99,6 +104,25 @@ record SettingsCheck(
         return Verdict.ofSettings(violations);
     }
 
+    /** None unless a client writes the rule itself, and all of them are loaded. */
+    private Stream<LoadedModel> modelsOf(ComplianceRule rule, Write write) {
+        List<Optional<LoadedModel>> all = rule.in(labels(write.systemAfter())).selection().targets().stream()
+                .map(TargetId::new)
+                .filter(target -> authorizer
+                        .decide(write.command().principal(), Action.READ, target)
+                        .allowsAnything())
+                .map(write::model)
+                .distinct()
+                .toList();
+        return isByClient(write) && all.stream().allMatch(Optional::isPresent)
+                ? all.stream().flatMap(Optional::stream)
+                : Stream.empty();
+    }
+
+    private static boolean isByClient(Write write) {
+        return write.source().is(Trait.INTERACTIVE) && !write.source().is(Trait.UNDO);
+    }
+
     private TargetLabels labels(@Nullable NormalizedNode system) {
         return new TargetLabels(models.system().model(), system);
     }
@@ -111,9 +135,7 @@ record SettingsCheck(
                     .anyMatch(target -> authorizer
                             .decide(write.command().principal(), Action.READ, target)
                             .allowsAnything());
-            return matches
-                            || !write.source().is(Trait.INTERACTIVE)
-                            || write.source().is(Trait.UNDO)
+            return matches || !isByClient(write)
                     ? Optional.empty()
                     : Optional.of("selector '" + text + "' matches no target that you may read");
         } catch (FailureException e) {

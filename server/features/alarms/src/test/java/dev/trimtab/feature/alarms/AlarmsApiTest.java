@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.port.alarm.AlarmId;
@@ -35,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -90,21 +92,21 @@ class AlarmsApiTest {
                 return List.of(source);
             }
         };
-        rest = new RestFixture(
-                folder,
-                List.of(
-                        p -> new AlarmsFeature(
-                                p.kernel(),
-                                p.base().logins(),
-                                p.changeRequests(),
-                                p.workflows(),
-                                p.base().backends(),
-                                p.base().supervisor(),
-                                p.base().cluster(),
-                                p.features()::alarms,
-                                () -> disk,
-                                _ -> AdapterHost.access(AdapterAccess.NONE, CredentialSource.NONE)),
-                        _ -> other));
+        rest = new RestFixture(folder, List.of(alarms(() -> disk), _ -> other));
+    }
+
+    static Function<Platform, Feature> alarms(Supplier<ServerAlarms.Disk> disk) {
+        return p -> new AlarmsFeature(
+                p.kernel(),
+                p.base().logins(),
+                p.changeRequests(),
+                p.workflows(),
+                p.base().backends(),
+                p.base().supervisor(),
+                p.base().cluster(),
+                p.features()::alarms,
+                disk,
+                _ -> AdapterHost.access(AdapterAccess.NONE, CredentialSource.NONE));
     }
 
     @AfterEach

@@ -2,8 +2,8 @@ package dev.trimtab.feature.sims;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
+import dev.trimtab.api.table.Faults;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.feature.sims.file.Faults;
 import dev.trimtab.feature.sims.file.SimFile;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.sims;
 
 import com.google.common.collect.Sets;
+import dev.trimtab.api.table.Faults;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.feature.sims.file.Card;
-import dev.trimtab.feature.sims.file.Faults;
 import dev.trimtab.feature.sims.file.Field;
 import dev.trimtab.feature.sims.file.SimFile;
 import java.util.Collection;

@@ -1,12 +1,11 @@
 package dev.trimtab.feature.sims;
 
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.api.rest.http.ClientLeftException;
 import dev.trimtab.api.rest.http.Json;
-import dev.trimtab.api.rest.http.ProblemException;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.table.Faults;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
@@ -14,13 +13,11 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.feature.sims.file.Faults;
 import dev.trimtab.feature.sims.file.SimFile;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import io.javalin.http.Context;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +46,7 @@ record SimImportResource(ReadService reads, Changes changes) {
         }
         ImportOptions options = options(call.ctx(), query);
         VisibleTarget visible = reads.read(call.principal(), Action.READ, target);
-        byte[] body = body(call.ctx());
+        byte[] body = call.file(SimFile.BYTES_MAX);
         for (int attempt = 1; ; attempt++) {
             try {
                 run(call, new SiteCards(visible, site), SimFile.read(body), options, write);
@@ -118,24 +115,5 @@ record SimImportResource(ReadService reads, Changes changes) {
                 group,
                 status,
                 op == null ? null : op.toLowerCase(Locale.ROOT));
-    }
-
-    private static byte[] body(Context ctx) {
-        if (ctx.isMultipart()) {
-            throw ProblemException.ofStatus(
-                    415, "the body is the file itself, not a form; with curl, use --data-binary @FILE");
-        }
-        try {
-            byte[] bytes = ctx.req().getContentLengthLong() > SimFile.BYTES_MAX
-                    ? null
-                    : ctx.bodyInputStream().readNBytes(SimFile.BYTES_MAX + 1);
-            if (bytes == null || bytes.length > SimFile.BYTES_MAX) {
-                throw ProblemException.ofStatus(
-                        413, "the file has more than " + SimFile.BYTES_MAX + " bytes; import it in parts");
-            }
-            return bytes;
-        } catch (IOException e) {
-            throw new ClientLeftException(e);
-        }
     }
 }

@@ -28,6 +28,7 @@ import dev.trimtab.feature.services.catalog.CatalogReader;
 import dev.trimtab.feature.services.catalog.Definition;
 import dev.trimtab.feature.services.catalog.Offer;
 import dev.trimtab.feature.services.status.InstanceStatus;
+import dev.trimtab.feature.services.status.Status;
 import dev.trimtab.feature.services.status.StatusTable;
 import dev.trimtab.feature.services.status.StatusTracker;
 import dev.trimtab.feature.services.template.Header;
@@ -35,6 +36,7 @@ import dev.trimtab.feature.services.template.Schemas;
 import dev.trimtab.feature.services.template.Source;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -144,12 +146,20 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
         Position after = Position.parse(query.text("after"));
         VisibleServices visible = visibleTo(call.principal());
         List<Offer> offers = visible.require(call.param("name"), query.text("target"));
+        List<String> statuses = query.words(
+                "status", Stream.of(Status.values()).map(Status::word).toList());
+        Optional<Set<TargetId>> selected =
+                query.selector().map(selector -> Set.copyOf(kernel.reads().select(call.principal(), selector)));
         List<InstanceStatus> found = tracker.read(table -> offers.stream()
                 .flatMap(offer -> path.map(one -> Stream.of(instance(offer, one)))
                         .orElseGet(() -> table.instances(offer))
                         .filter(after::isBefore)
                         .filter(visible.instancesOf(offer)))
                 .flatMap(instance -> table.find(instance).stream())
+                .filter(one -> statuses.contains(one.status().word()))
+                .filter(one -> selected.map(some -> some.contains(one.instance().target())
+                                || one.targets().keySet().stream().anyMatch(some::contains))
+                        .orElse(true))
                 .limit(limit + 1L)
                 .toList());
         RenderInput last = found.size() > limit ? found.get(limit - 1).instance() : null;

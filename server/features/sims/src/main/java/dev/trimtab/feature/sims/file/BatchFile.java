@@ -1,6 +1,9 @@
 package dev.trimtab.feature.sims.file;
 
 import com.google.common.base.Splitter;
+import dev.trimtab.api.table.Faults;
+import dev.trimtab.api.table.Header;
+import dev.trimtab.api.table.Texts;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -58,9 +61,9 @@ final class BatchFile {
     private static Header header(String variables, int line, SimFile file) {
         List<String> names =
                 Splitter.on('/').trimResults().limit(Header.COLUMNS_MAX + 1).splitToList(variables);
-        if (Header.score(names) == 0) {
+        if (new CardTable(file).score(names) == 0) {
             throw Faults.unreadable("var_Out in line " + line + " names neither IMSI nor ICCID");
         }
-        return new Header(names, line, file);
+        return new Header(names, line, new CardTable(file));
     }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.primitives.Longs;
+import dev.trimtab.api.table.Faults;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;

@@ -1,6 +1,10 @@
 package dev.trimtab.feature.sims.file;
 
 import com.google.common.base.Ascii;
+import dev.trimtab.api.table.CsvFile;
+import dev.trimtab.api.table.Faults;
+import dev.trimtab.api.table.Texts;
+import dev.trimtab.api.table.XlsxFile;
 import dev.trimtab.engine.memory.WorkingMemory;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -21,13 +25,14 @@ public final class SimFile {
 
     private static final int CHARGED_AT_ONCE = 500;
     private static final int DROPPED_MAX = 100;
+    private static final int FAULTS_MAX = 100;
     private static final int HEADER_CHARS_MAX = 40;
     private static final Pattern LIKE_A_KEY = Pattern.compile("[0-9a-fA-F]{8,}");
 
     private final List<Card> cards = new ArrayList<>();
     private final Set<String> dropped = new LinkedHashSet<>();
     private final Set<String> notes = new LinkedHashSet<>();
-    private final Faults faults = new Faults();
+    private final Faults faults = new Faults(FAULTS_MAX);
     private final Cells cells = new Cells(notes::add);
     private String format = "";
 
@@ -42,7 +47,7 @@ public final class SimFile {
         var file = new SimFile();
         if (XlsxFile.is(bytes)) {
             file.format = "xlsx";
-            XlsxFile.read(bytes, file);
+            XlsxFile.read(bytes, new CardTable(file));
         } else {
             file.read(Texts.decode(bytes));
         }
@@ -64,7 +69,7 @@ public final class SimFile {
             SrsranFile.read(text, this);
         } else {
             format = "csv";
-            CsvFile.read(text, this);
+            CsvFile.read(text, new CardTable(this));
         }
     }
 

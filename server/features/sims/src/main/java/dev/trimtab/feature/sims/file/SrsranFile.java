@@ -1,6 +1,7 @@
 package dev.trimtab.feature.sims.file;
 
 import com.google.common.base.Splitter;
+import dev.trimtab.api.table.Texts;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;

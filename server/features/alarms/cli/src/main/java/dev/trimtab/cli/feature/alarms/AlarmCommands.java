@@ -38,13 +38,18 @@ public final class AlarmCommands implements FeatureCommands {
     public List<TopCommand> commands() {
         return List.of(
                 Job.SEE.declare(1, "status", StatusCommand::declare),
-                Job.SEE.declare(3, "alarms", AlarmCommands::alarms).noun("alarm"));
+                Job.SEE.declare(3, "alarms", AlarmCommands::alarms).noun("alarm"),
+                Job.SEE
+                        .declare(4, "compliance", ComplianceCommands::declare)
+                        .noun("compliance-rules", "compliance-rule"));
     }
 
     @Override
     public Map<String, List<Names>> names() {
         String list = AlarmsApi.LIST_ALARMS.path();
         return Map.of(
+                "RULE",
+                List.of(new Names(AlarmsApi.LIST_COMPLIANCE_RULES.path(), "rules/name")),
                 "ALARM",
                 List.of(new Names(list, "alarms/id")),
                 "alarms unshelve ALARM",

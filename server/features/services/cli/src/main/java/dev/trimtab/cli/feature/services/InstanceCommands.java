@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.common.SelectorOption;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.Table;
@@ -47,6 +48,8 @@ final class InstanceCommands {
     private static void list(Declaration list) {
         var name = list.optionalArgument("NAME", "the service; all when left out", "");
         var target = list.optionalTarget("lists only those that this target holds");
+        var selector = list.options(new SelectorOption());
+        var status = list.option("--status STATES", "only those in one of these states, such as drifted,refused");
         list.printsJson(
                 api -> {
                     ObjectNode document = Json.object();
@@ -56,7 +59,10 @@ final class InstanceCommands {
                             list.terminal()
                                     .warn(Plain.line("service {} is left out: {}", service.name(), service.problem()));
                         } else {
-                            read(api, service.name(), target.get(), instances);
+                            var call = selector.addTo(Call.of(ServicesApi.LIST_SERVICE_INSTANCES, service.name()))
+                                    .filter("target", target.get())
+                                    .filter("status", status.get());
+                            read(api, service.name(), call, instances);
                         }
                     }
                     return document;
@@ -72,10 +78,8 @@ final class InstanceCommands {
     }
 
     /** Adds all instances of a service, each with the member {@code service}. */
-    private static void read(ApiClient api, String service, String target, ArrayNode into) {
-        var all = Call.of(ServicesApi.LIST_SERVICE_INSTANCES, service)
-                .query("limit", 1000)
-                .filter("target", target);
+    private static void read(ApiClient api, String service, Call<?, ?> call, ArrayNode into) {
+        var all = call.query("limit", 1000);
         String next = "";
         do {
             JsonNode page = all.filter("after", next).json(api);

@@ -1,4 +1,4 @@
-package dev.trimtab.feature.sims.file;
+package dev.trimtab.api.table;
 
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -12,20 +12,29 @@ import java.util.stream.Stream;
 /** What is wrong with the rows of a file. Not thread-safe. */
 public final class Faults {
 
-    private static final int LISTED_MAX = 100;
+    private final int listedMax;
 
     private final List<String> listed = new ArrayList<>();
     private int count;
 
+    /** @param listedMax the others are only counted */
+    public Faults(int listedMax) {
+        this.listedMax = listedMax;
+    }
+
     /** A file that cannot be read at all. */
-    static FailureException unreadable(String why) {
+    public static FailureException unreadable(String why) {
         return new Failure.Malformed(Path.ROOT, why + "; nothing was stored").asException();
     }
 
     public void add(int line, String cause) {
-        if (++count <= LISTED_MAX) {
+        if (++count <= listedMax) {
             listed.add("line " + line + ": " + cause);
         }
+    }
+
+    public int count() {
+        return count;
     }
 
     public boolean isEmpty() {
@@ -35,7 +44,7 @@ public final class Faults {
     /** Refuses the file, with a violation at {@code list} for each fault. */
     public FailureException refusal(TargetId target, Path list) {
         Stream<String> more =
-                count > LISTED_MAX ? Stream.of((count - LISTED_MAX) + " more faults are not listed") : Stream.empty();
+                count > listedMax ? Stream.of((count - listedMax) + " more faults are not listed") : Stream.empty();
         return new Failure.Invalid(
                         target,
                         Stream.concat(listed.stream(), more)

@@ -1,4 +1,4 @@
-package dev.trimtab.feature.sims.file;
+package dev.trimtab.api.table;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.Lists;
@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A table with a header. Its separator is the sign that makes the most sense of that line. */
-final class CsvFile {
+public final class CsvFile {
 
     private static final char BLANK = ' ';
     private static final int HEADER_CHARS_MAX = 20_000;
@@ -27,8 +27,8 @@ final class CsvFile {
     /** Where the header is, and how it is split. */
     private record Layout(int line, char separator, List<String> names) {}
 
-    static void read(String text, SimFile file) {
-        Layout layout = layout(text);
+    public static void read(String text, TableContent file) {
+        Layout layout = layout(text, file);
         var header = new Header(layout.names(), layout.line(), file);
         Iterable<String> below = () -> text.lines().skip(layout.line()).iterator();
         if (text.lines().limit(layout.line() - 1L).anyMatch(line -> !Texts.isSkipped(line))) {
@@ -44,7 +44,7 @@ final class CsvFile {
         }
     }
 
-    private static void rows(String text, Layout layout, Header header, SimFile file) {
+    private static void rows(String text, Layout layout, Header header, TableContent file) {
         int line = layout.line();
         try (CsvReader<CsvRecord> rows = reader(text, layout.separator())) {
             for (CsvRecord row : rows) {
@@ -60,7 +60,7 @@ final class CsvFile {
         }
     }
 
-    private static Layout layout(String text) {
+    private static Layout layout(String text, TableContent file) {
         Layout best = new Layout(0, BLANK, List.of());
         int bestScore = 0;
         int number = 0;
@@ -71,7 +71,7 @@ final class CsvFile {
             counted += Texts.isSkipped(line) && number < 10 * Header.LINES_MAX ? 0 : 1;
             for (char separator : separators(line)) {
                 List<String> names = split(line, separator);
-                int score = Header.score(names);
+                int score = file.score(names);
                 if (score > bestScore) {
                     best = new Layout(number, separator, names);
                     bestScore = score;
@@ -79,7 +79,8 @@ final class CsvFile {
             }
         }
         if (bestScore == 0) {
-            throw Header.missing();
+            throw Faults.unreadable("none of the first " + Header.LINES_MAX + " lines names " + file.keyColumn() + ". "
+                    + file.formats());
         }
         return best;
     }
@@ -110,7 +111,7 @@ final class CsvFile {
         }
     }
 
-    static CsvReader<CsvRecord> reader(String text, char separator) {
+    public static CsvReader<CsvRecord> reader(String text, char separator) {
         return CsvReader.builder()
                 .fieldSeparator(separator)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)

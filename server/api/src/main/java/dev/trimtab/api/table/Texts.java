@@ -1,4 +1,4 @@
-package dev.trimtab.feature.sims.file;
+package dev.trimtab.api.table;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
@@ -9,13 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The text of a file in UTF-8, UTF-16 or Windows-1252. */
-final class Texts {
+public final class Texts {
 
     private static final int OLD_OFFICE = 0xd0cf;
 
     private Texts() {}
 
-    static String decode(byte[] bytes) {
+    public static String decode(byte[] bytes) {
         int start = bytes.length < 2 ? 0 : Byte.toUnsignedInt(bytes[0]) << 8 | Byte.toUnsignedInt(bytes[1]);
         if (start == OLD_OFFICE) {
             throw Faults.unreadable("this is an XLS file, or one with a password; save it as XLSX without one");
@@ -34,12 +34,12 @@ final class Texts {
     }
 
     /** Whether a line is empty or a comment. */
-    static boolean isSkipped(String line) {
+    public static boolean isSkipped(String line) {
         return line.isBlank() || line.stripLeading().startsWith("#");
     }
 
     /** The values of a line that has blanks between them. */
-    static List<String> words(String line) {
+    public static List<String> words(String line) {
         return Splitter.on(CharMatcher.whitespace())
                 .omitEmptyStrings()
                 .limit(Header.COLUMNS_MAX + 1)

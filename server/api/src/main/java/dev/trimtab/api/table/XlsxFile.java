@@ -1,4 +1,4 @@
-package dev.trimtab.feature.sims.file;
+package dev.trimtab.api.table;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
@@ -26,7 +26,7 @@ import org.dhatim.fastexcel.reader.Sheet;
 import org.dhatim.fastexcel.reader.SheetVisibility;
 
 /** The first visible sheet of a workbook, as a table with a header. */
-final class XlsxFile {
+public final class XlsxFile {
 
     private static final long UNPACKED_BYTES_MAX = 256L << 20;
 
@@ -35,11 +35,11 @@ final class XlsxFile {
 
     private XlsxFile() {}
 
-    static boolean is(byte[] bytes) {
+    public static boolean is(byte[] bytes) {
         return bytes.length > 3 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] == 3;
     }
 
-    static void read(byte[] bytes, SimFile file) {
+    public static void read(byte[] bytes, TableContent file) {
         try {
             requireSmall(bytes);
             try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(bytes));
@@ -83,13 +83,13 @@ final class XlsxFile {
         }
     }
 
-    private static void read(Iterator<Row> rows, SimFile file) {
+    private static void read(Iterator<Row> rows, TableContent file) {
         List<Row> top = ImmutableList.copyOf(Iterators.limit(rows, Header.LINES_MAX));
         Row names = top.stream()
-                .filter(row -> Header.score(cells(row, 0)) > 0)
-                .max(Comparator.comparingInt(row -> Header.score(cells(row, 0))))
+                .filter(row -> file.score(cells(row, 0)) > 0)
+                .max(Comparator.comparingInt(row -> file.score(cells(row, 0))))
                 .orElseThrow(() -> Faults.unreadable("none of the first " + Header.LINES_MAX
-                        + " rows of the first visible sheet names a column IMSI or ICCID; no other sheet is read"));
+                        + " rows of the first visible sheet names " + file.keyColumn() + "; no other sheet is read"));
         var header = new Header(cells(names, 0), names.getRowNum(), file);
         if (top.indexOf(names) > 0) {
             file.note("What stands above the header in line " + names.getRowNum() + " is not read.");
@@ -98,18 +98,18 @@ final class XlsxFile {
                 .forEachRemaining(row -> read(row, header, file));
     }
 
-    private static void read(Row row, Header header, SimFile file) {
+    private static void read(Row row, Header header, TableContent file) {
         if (row.isHidden()) {
             file.note("Hidden rows are read too.");
         }
         for (var column : header.columns().entrySet()) {
-            if (row.getOptionalCell(column.getValue())
+            if (row.getOptionalCell(column.getKey())
                     .filter(XlsxFile::lacksResult)
                     .isPresent()) {
                 file.faults()
                         .add(
                                 row.getRowNum(),
-                                column.getKey().title()
+                                column.getValue()
                                         + " is a formula without a result; correct and save it in a spreadsheet program");
                 return;
             }

@@ -1,0 +1,112 @@
+package dev.trimtab.cli.common;
+
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Lines;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.cli.text.Table;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.contract.csv.RowsCsv;
+import dev.trimtab.contract.fleet.RowDto;
+import dev.trimtab.contract.fleet.RowsDto;
+import dev.trimtab.contract.fleet.UncheckedTargetsDto;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Reads the pages of the answer to a question, and prints them. */
+public final class RowsOutput {
+    private static final int PAGE = 10_000;
+    private static final int TABLE_ROWS = 1000;
+
+    /** The forms, as they are typed. */
+    enum Form {
+        table,
+        csv,
+        json,
+        yaml
+    }
+
+    private final Terminal terminal;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORM",
+            defaultValue = "table",
+            description = "table for people, csv for spreadsheets, json or yaml for programs")
+    private Form form = Form.table;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "COUNT",
+            description =
+                    "how many rows at most, up to 10000; without it a table has 1000, and the other forms have all")
+    private @Nullable Integer limit;
+
+    @Option(names = "--after", paramLabel = "TEXT", description = "only the rows after this one; for the next page")
+    private String after = "";
+
+    public RowsOutput(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /** Returns the exit code, which says whether every target was checked. */
+    public int print(ApiClient api, Call<?, RowsDto> question, boolean hasSince) {
+        boolean readsAll = limit == null && form != Form.table;
+        Call<?, RowsDto> call =
+                question.query("limit", readsAll ? PAGE : Objects.requireNonNullElse(limit, TABLE_ROWS));
+        RowsDto first = call.filter("cursor", after).send(api);
+        List<RowDto> rows = new ArrayList<>(first.rows());
+        RowsDto page = first;
+        while (readsAll && page.next() != null) {
+            page = call.query("cursor", page.next()).send(api);
+            rows.addAll(page.rows());
+        }
+        var all = new RowsDto(first.columns(), rows, first.count(), first.targets(), first.unchecked(), page.next());
+        if (form == Form.csv) {
+            var csv = new RowsCsv(all.columns(), hasSince);
+            terminal.out().print(csv.header() + csv.lines(all));
+            terminal.out().flush();
+            footer(all).forEach(terminal.err()::println);
+        } else {
+            OutputOptions.print(
+                    terminal.out(), OutputOptions.Form.valueOf(form.name()), all.toJson(), () -> table(all, hasSince));
+        }
+        return all.uncheckedOrEmpty().isEmpty() ? ExitCode.OK : ExitCode.NO_VERDICT;
+    }
+
+    private static List<String> table(RowsDto answer, boolean hasSince) {
+        List<String> headings =
+                new ArrayList<>(hasSince ? List.of("target", "path", "since") : List.of("target", "path"));
+        headings.addAll(answer.columns());
+        var table = new Table(headings);
+        for (RowDto row : answer.rows()) {
+            List<String> cells = new ArrayList<>(List.of(row.target(), row.path()));
+            if (hasSince) {
+                cells.add(Plain.of(row.since()));
+            }
+            answer.columns().forEach(name -> cells.add(row.values().getOrDefault(name, "")));
+            table.row(cells);
+        }
+        return new Lines()
+                .addAll(table.hasRows() ? table.lines() : List.of())
+                .addAll(footer(answer))
+                .toList();
+    }
+
+    private static List<String> footer(RowsDto answer) {
+        var lines =
+                new Lines().addIf(answer.count() != null, "matches: {}; targets: {}", answer.count(), answer.targets());
+        for (UncheckedTargetsDto some : answer.uncheckedOrEmpty()) {
+            lines.add(
+                    "not checked on {} ({}): {}",
+                    some.targets().size(),
+                    ChangeText.names(some.targets()),
+                    some.reason());
+        }
+        return lines.addPresent("the next page: --after '{}'; -o csv has all", answer.next())
+                .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package dev.trimtab.cli.config;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.client.ConfigPath;
+import dev.trimtab.cli.common.ApprovalOption;
+import dev.trimtab.cli.common.ExitCode;
+import dev.trimtab.cli.common.RowsOutput;
+import dev.trimtab.cli.common.SelectorOption;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.text.Plain;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.fleet.FleetApi;
+import dev.trimtab.contract.targets.TargetsApi;
+import java.util.Objects;
+
+/** {@code ask}. */
+public final class AskCommand {
+    private AskCommand() {}
+
+    public static void declare(Declaration ask) {
+        ask.describe(
+                "Finds the entries of many targets that match a filter, in configuration and state.",
+                "Example: trimtab ask -l region=north /interfaces/interface 'config/mtu != 9000'",
+                "It exits with " + ExitCode.NO_VERDICT + " if a target could not be checked.");
+        var path = ask.argument("PATH", "a list; or a container, or / for one row of each target");
+        var filter =
+                ask.optionalArgument("FILTER", "which entries, such as 'config/mtu != 9000'; all when left out", "");
+        var selector = ask.options(new SelectorOption());
+        var fields = ask.option(
+                "--fields LEAVES",
+                "the columns, such as config/mtu,state/oper-status; those of the filter when left out");
+        var rule = ask.optionOf("--save RULE", "also saves the question as a new compliance rule", String.class);
+        var approval = ask.options(new ApprovalOption());
+        var output = ask.options(new RowsOutput(ask.terminal()));
+        ask.runs(api -> {
+            if (approval.isGiven() && rule.get().isEmpty()) {
+                throw new WrongInputException("--request-approval needs --save");
+            }
+            String targets = Objects.requireNonNullElse(selector.text(), "*");
+            ObjectNode question = Json.object()
+                    .put("selector", targets)
+                    .put("path", path.get())
+                    .put("filter", filter.get())
+                    .put("fields", fields.get());
+            question.removeIf(text -> text.asText().isEmpty());
+            var call = Call.of(FleetApi.ASK_TARGETS)
+                    .query("selector", targets)
+                    .query("path", path.get())
+                    .filter("filter", filter.get())
+                    .filter("fields", fields.get());
+            int exitCode = output.print(api, call, false);
+            if (rule.get().isPresent()) {
+                approval.addTo(Call.at(TargetsApi.ADD_DATA, "system", new ConfigPath("/system/alarms/compliance-rule")))
+                        .rawBody(question.put("name", rule.get().get()))
+                        .json(api);
+                ask.terminal()
+                        .err()
+                        .println(Plain.line(
+                                "saved; 'trimtab compliance show {}' reports it",
+                                rule.get().get()));
+            }
+            return exitCode;
+        });
+    }
+}

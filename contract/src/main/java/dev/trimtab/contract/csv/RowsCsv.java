@@ -1,0 +1,49 @@
+package dev.trimtab.contract.csv;
+
+import dev.trimtab.contract.fleet.RowDto;
+import dev.trimtab.contract.fleet.RowsDto;
+import dev.trimtab.contract.fleet.UncheckedTargetsDto;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the answer to a question as CSV. A target that was not checked is a row too, so that no reader takes it as fine. Source: RFC 4180. */
+public record RowsCsv(List<String> columns, boolean hasSince) {
+    private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@\\t\\r]");
+    private static final Pattern NUMBER = Pattern.compile("-?[\\d.]+");
+    private static final Pattern SPECIAL = Pattern.compile("[\",;\\t\\r\\n]|^\\s|\\s$");
+
+    public String header() {
+        return line("target", "path", "since", columns.stream(), "not checked");
+    }
+
+    public String lines(RowsDto page) {
+        var text = new StringBuilder();
+        for (UncheckedTargetsDto some : page.uncheckedOrEmpty()) {
+            some.targets()
+                    .forEach(target ->
+                            text.append(line(target, "", "", columns.stream().map(_ -> ""), some.reason())));
+        }
+        for (RowDto row : page.rows()) {
+            Stream<String> values = columns.stream().map(name -> row.values().getOrDefault(name, ""));
+            text.append(line(row.target(), row.path(), Objects.toString(row.since(), ""), values, ""));
+        }
+        return text.toString();
+    }
+
+    private String line(String target, String path, String since, Stream<String> values, String gap) {
+        return Stream.of(Stream.of(target, path), Stream.of(since).filter(_ -> hasSince), values, Stream.of(gap))
+                .flatMap(cells -> cells)
+                .map(RowsCsv::cell)
+                .collect(Collectors.joining(",", "", "\r\n"));
+    }
+
+    /** A spreadsheet would run a text that looks like a formula. An apostrophe before it stops that. */
+    private static String cell(String text) {
+        String harmless =
+                FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches() ? "'" + text : text;
+        return SPECIAL.matcher(harmless).find() ? '"' + harmless.replace("\"", "\"\"") + '"' : harmless;
+    }
+}

@@ -1,0 +1,44 @@
+import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import type { components } from '@api';
+import { Http, Query, search } from '../api/http';
+import { Ago } from './ago';
+import { ProblemNote } from './problem-note';
+
+const PAGE = 100;
+const NAMES_MAX = 20;
+
+/** The answer to a question over many targets, page by page. */
+@Component({
+  selector: 'tt-rows-table',
+  imports: [Ago, ProblemNote, RouterLink],
+  templateUrl: './rows-table.html',
+  styles: '.card, .row, tt-problem { margin-top: 16px; } .tight { overflow-x: auto; } p, td { overflow-wrap: anywhere; }',
+})
+export class RowsTable {
+  private readonly http = inject(Http);
+  readonly url = input.required<string>();
+  readonly query = input<Query>({});
+  readonly hasSince = input(false);
+
+  /** The cursors that led to the page. */
+  protected readonly way = linkedSignal({ source: () => [this.url(), this.query()], computation: (): string[] => [] });
+  protected readonly page = resource({
+    params: () => ({ url: this.url(), query: { ...this.query(), limit: PAGE, cursor: this.way().at(-1) } }),
+    loader: async ({ params: { url, query }, abortSignal }) =>
+      (await this.http.send<components['schemas']['Rows']>('GET', url, { query, signal: abortSignal })).body,
+  });
+  protected readonly csv = computed(() => this.url() + search({ ...this.query(), format: 'csv' }));
+
+  protected next(cursor: string): void {
+    this.way.update(way => [...way, cursor]);
+  }
+
+  protected back(): void {
+    this.way.update(way => way.slice(0, -1));
+  }
+
+  protected names(targets: string[]): string {
+    return targets.slice(0, NAMES_MAX).join(', ') + (targets.length > NAMES_MAX ? ` and ${targets.length - NAMES_MAX} more` : '');
+  }
+}

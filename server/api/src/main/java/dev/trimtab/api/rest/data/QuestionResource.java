@@ -1,0 +1,95 @@
+package dev.trimtab.api.rest.data;
+
+import static dev.trimtab.api.rest.http.Dtos.each;
+
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.ClientLeftException;
+import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.Query;
+import dev.trimtab.contract.csv.RowsCsv;
+import dev.trimtab.contract.fleet.RowDto;
+import dev.trimtab.contract.fleet.RowsDto;
+import dev.trimtab.contract.fleet.UncheckedTargetsDto;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.list.AnswerPage;
+import dev.trimtab.queries.list.RowQuestion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Questions over many targets: {@code /api/v1/rows}. */
+public record QuestionResource(ReadService reads) {
+    private static final int LIMIT = 1000;
+    private static final int LIMIT_MAX = 10_000;
+
+    public void get(Call<?> call) {
+        Query query = call.query();
+        var question =
+                new RowQuestion(query.path("path").toString(), query.text("filter", ""), query.text("fields", ""));
+        List<TargetId> targets = reads.select(call.principal(), query.requiredSelector());
+        boolean areAllLoaded = Collections.disjoint(Set.copyOf(reads.loading(call.principal())), targets);
+        send(call, false, (limit, cursor) -> {
+            var page = AnswerPage.of(reads, call.principal(), targets, question, limit, cursor);
+            if (cursor.isEmpty() && areAllLoaded && question.misfitOfAll().isPresent()) {
+                throw Json.malformed(question.misfitOfAll().orElseThrow());
+            }
+            return dto(page, _ -> Optional.empty());
+        });
+    }
+
+    /** Sends the page that the query asks for, or all of them as CSV. {@code pages} gets a limit and a cursor. */
+    public static void send(Call<?> call, boolean hasSince, BiFunction<Integer, String, RowsDto> pages) {
+        Query query = call.query();
+        String format = query.text("format", "json");
+        if (format.equals("json")) {
+            call.answer(pages.apply((int) query.number("limit", 1, LIMIT_MAX, LIMIT), query.text("cursor", "")));
+            return;
+        }
+        if (!format.equals("csv") || query.text("limit") != null || query.text("cursor") != null) {
+            throw Json.malformed("query parameter 'format' is json, or csv without 'limit' and 'cursor'");
+        }
+        RowsDto page = pages.apply(LIMIT_MAX, "");
+        var csv = new RowsCsv(page.columns(), hasSince);
+        call.ctx()
+                .contentType("text/csv; charset=utf-8")
+                .header("Cache-Control", "no-store")
+                .header("Content-Disposition", "attachment; filename=\"rows.csv\"");
+        write(call, "\ufeff" + csv.header() + csv.lines(page)); // without the byte order mark, Excel misreads UTF-8
+        while (page.next() != null) {
+            page = pages.apply(LIMIT_MAX, page.nextOr(""));
+            write(call, csv.lines(page));
+        }
+    }
+
+    private static void write(Call<?> call, String text) {
+        try {
+            call.ctx().outputStream().write(text.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new ClientLeftException(e);
+        }
+    }
+
+    public static RowsDto dto(AnswerPage page, Function<AnswerPage.Row, Optional<Instant>> since) {
+        RowsDto dto = new RowsDto(
+                        page.columns(),
+                        each(
+                                page.rows(),
+                                row -> new RowDto(row.target().value(), row.path(), row.values())
+                                        .withSince(since.apply(row).orElse(null))))
+                .withNext(page.next().orElse(null));
+        return page.totals()
+                .map(all -> dto.withCount(all.rows())
+                        .withTargets(all.targets())
+                        .withUnchecked(each(
+                                all.gaps().entrySet(),
+                                gap -> new UncheckedTargetsDto(gap.getKey(), each(gap.getValue(), TargetId::value)))))
+                .orElse(dto);
+    }
+}

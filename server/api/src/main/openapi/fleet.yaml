@@ -1,0 +1,104 @@
+# Questions over many targets, and adding many. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+paths:
+  /api/v1/rows:
+    get:
+      operationId: askTargets
+      x-right: known
+      tags: [data]
+      summary: Find the entries of many targets that match a filter
+      description: >-
+        Reads the configuration and the state that was reported last, with defaults. A question that fits the model of no chosen
+        target is refused.
+      parameters:
+        - {$ref: '#/components/parameters/selector'}
+        - {name: path, in: query, required: true, description: 'A list, such as /interfaces/interface; or a container, or /.', schema: {type: string, maxLength: 1024}}
+        - {name: filter, in: query, description: 'As for a list, such as `config/mtu != 9000`.', schema: {type: string, maxLength: 2000}}
+        - {name: fields, in: query, description: 'Up to 50 leaves, with commas between them. Those of the filter when left out.', schema: {type: string}}
+        - {$ref: '#/components/parameters/rows-limit'}
+        - {$ref: '#/components/parameters/rows-cursor'}
+        - {$ref: '#/components/parameters/rows-format'}
+      responses:
+        <<: *read-one
+        '200':
+          description: The rows, by target and path.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Rows'}}
+            text/csv: {schema: {type: string}}
+  /api/v1/target-imports:
+    post:
+      operationId: addTargets
+      x-right: guarded-change
+      tags: [targets]
+      summary: Add the devices of a CSV or XLSX file as targets
+      description: >-
+        One transaction. The file has at most 32 MiB and 20,000 devices; NetBox's export of devices is one. Each fault is a violation that
+        names its line and column, and nothing is stored.
+      parameters:
+        - {name: defaults, in: query, description: 'For new targets, such as `model=openconfig,version=1.0.0,credentials=lab,label:region=north`.', schema: {type: string, maxLength: 4096}}
+        - {name: columns, in: query, description: 'What columns mean, such as `OOB IP=address,Serial number=label:serial,Rack=ignore`.', schema: {type: string, maxLength: 4096}}
+        - {name: map-names, in: query, description: 'Makes valid names: small letters, and hyphens for other characters.', schema: {type: boolean}}
+        - {name: skip-without-address, in: query, description: Leaves out rows whose address is empty., schema: {type: boolean}}
+        - {name: update, in: query, description: Gives existing targets the values of the file. Without it a difference is a fault., schema: {type: boolean}}
+        - {$ref: '#/components/parameters/dry-run'}
+        - {$ref: '#/components/parameters/comment'}
+        - {$ref: '#/components/parameters/prefer'}
+        - {$ref: '#/components/parameters/idempotency-key'}
+        - {$ref: '#/components/parameters/undo-if-refused'}
+        - {$ref: '#/components/parameters/confirm-within'}
+      requestBody:
+        required: true
+        content:
+          application/octet-stream: {schema: {type: string, format: binary}}
+      responses:
+        <<: *change
+        '200':
+          description: There is nothing to change; or with dry-run, what would change.
+          content: &target-import
+            application/json: {schema: {$ref: '#/components/schemas/TargetImport'}}
+        '201': {description: Committed., content: *target-import}
+        '202': {description: Committed; a backend has not answered yet., content: *target-import}
+
+components:
+  schemas:
+    Rows:
+      type: object
+      required: [columns, rows]
+      properties:
+        columns: {type: array, items: {type: string}}
+        rows:
+          type: array
+          items:
+            title: Row
+            type: object
+            required: [target, path, values]
+            properties:
+              target: {type: string}
+              path: {type: string}
+              values: {type: object, additionalProperties: {type: string}, description: 'By column; without those that have no value. Several values have commas between them.'}
+              since: {type: string, format: date-time, description: When a compliance rule found it first.}
+        count: {type: integer, description: 'On the first page: how many rows all pages have.'}
+        targets: {type: integer, description: 'On the first page: how many targets were asked.'}
+        unchecked:
+          type: array
+          description: 'On the first page: the targets for which the answer is missing or incomplete.'
+          items:
+            title: UncheckedTargets
+            type: object
+            required: [reason, targets]
+            properties:
+              reason: {type: string}
+              targets: {type: array, items: {type: string}}
+        next: {type: string, description: The `cursor` of the next page; left out on the last.}
+    TargetImport:
+      allOf:
+        - {$ref: '#/components/schemas/ApiChange'}
+        - type: object
+          required: [added, updated, unchanged, skipped, columns, ignored, notes]
+          properties:
+            added: {type: integer}
+            updated: {type: integer}
+            unchanged: {type: integer}
+            skipped: {type: integer}
+            columns: {type: object, additionalProperties: {type: string}, description: 'What each column is stored as, by its heading.'}
+            ignored: {type: array, items: {type: string}, description: The columns that are not stored.}
+            notes: {type: array, items: {type: string}, description: 'Each name that was mapped, each row that was skipped and each value that is updated.'}

@@ -1,0 +1,137 @@
+package dev.trimtab.api.rest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.api.rest.http.Urls;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Targets from a table of devices. */
+final class TargetImportTest {
+    private static final String PROBES = "defaults=model=probe,version=1.0.0";
+    /** With the headings of NetBox's export of all data. */
+    private static final String NETBOX = """
+        Name,Status,Tenant,Site,Role,Type,IP Address,ID,IPv4 Address,OOB IP,Platform,Tags
+        Leaf 1,Active,,New York,Leaf,7220 IXR,192.0.2.1/24,1,192.0.2.1/24,198.51.100.1/24,SR Linux,"Core,PCI zone"
+        leaf-2,Planned,Acme,Berlin,Leaf,7220 IXR,2001:DB8::2/64,2,,198.51.100.2/24,,
+        panel,Active,,Berlin,Patch panel,48 ports,,3,,,,
+        """;
+
+    private RestFixture rest;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        rest = new RestFixture(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        rest.close();
+    }
+
+    private Answer add(String query, String file) {
+        return rest.post("/api/v1/target-imports?" + query, file);
+    }
+
+    private JsonNode target(String name) {
+        return rest.get("/api/v1/targets/" + name).json();
+    }
+
+    private static List<String> faults(Answer answer) {
+        assertThat(answer.status()).as(answer.text()).isEqualTo(422);
+        return answer.json().path("violations").findValuesAsText("message");
+    }
+
+    @Test
+    void exportOfNetBoxBecomesTargetsWithLabelsOnce() {
+        String query = PROBES + ",port=57400&map-names&skip-without-address";
+        assertThat(add(query + "&dry-run", NETBOX).json().path("added").asInt()).isEqualTo(2);
+        assertThat(rest.get("/api/v1/targets/leaf-1").status()).isEqualTo(404);
+
+        Answer first = add(query, NETBOX);
+        Answer again = add(query, NETBOX);
+
+        assertThat(first.status()).as(first.text()).isEqualTo(201);
+        assertThat(first.json().path("ignored")).map(JsonNode::asText).containsExactly("ID", "IPv4 Address", "OOB IP");
+        assertThat(first.text()).contains("line 2: 'Leaf 1' is named leaf-1", "line 4: 'panel' has no address");
+        assertThat(target("leaf-1").at("/connection/address").asText()).isEqualTo("192.0.2.1");
+        assertThat(target("leaf-2").at("/connection/port").asInt()).isEqualTo(57400);
+        assertThat(rest.get("/api/v1/targets?selector=" + Urls.encode("site=\"New York\",tag.pci-zone,!tenant"))
+                        .json()
+                        .findValuesAsText("name"))
+                .containsExactly("leaf-1");
+        assertThat(again.status()).as(again.text()).isEqualTo(200);
+        assertThat(again.json().path("unchanged").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void oneRunNamesAllFaultsAndStoresNothing() {
+        Answer answer = add(PROBES, """
+            name;address;port;protocol;model
+            good;192.0.2.1;;;
+            Bad Name;192.0.2.2;70000;;
+            good;;;;
+            short;192.0.2.3
+            netconf;192.0.2.4;830;NETCONF;
+            other;192.0.2.5;;;absent
+            """);
+
+        assertThat(faults(answer))
+                .map(text -> text.replaceFirst("(:.*?)[:,].*", "$1"))
+                .containsExactlyInAnyOrder(
+                        "line 3: column name",
+                        "line 3: column port",
+                        "line 4: column address",
+                        "line 4: column name",
+                        "line 5: it has 2 values",
+                        "line 6: column protocol",
+                        "line 7: column model");
+        assertThat(rest.get("/api/v1/targets/good").status()).isEqualTo(404);
+    }
+
+    @Test
+    void existingTargetChangesOnlyOnRequestAndKeepsItsOtherSettings() {
+        add(PROBES + ",port=6030", "name,address,rack\na,192.0.2.1,r1");
+        String moved = "name,OOB IP\na,192.0.2.9/24";
+        String query = PROBES + ",port=1&columns=OOB+IP=address";
+
+        assertThat(faults(add(query, moved)))
+                .singleElement()
+                .asString()
+                .contains("line 2: column OOB IP", "192.0.2.1", "192.0.2.9");
+        assertThat(add(query + "&update", moved).text())
+                .contains("address is updated", "The default of port is only for new targets");
+        assertThat(target("a").at("/connection/address").asText()).isEqualTo("192.0.2.9");
+        assertThat(target("a").at("/connection/port").asInt()).isEqualTo(6030);
+        assertThat(target("a").at("/label/0/value").asText()).isEqualTo("r1");
+        assertThat(faults(add("update", "name,model\na,aether")))
+                .singleElement()
+                .asString()
+                .contains("migrates no target");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        dry-run                  | name,ip  | new targets need a model
+        defaults=prot=1          | name,ip  | is no leaf
+        defaults=port=0          | name,ip  | the default of port
+        defaults=port            | name,ip  | NAME=VALUE
+        columns=Serial=label:sn  | name,ip  | has no column
+        dry-run                  | what,ip  | a column Name
+        dry-run                  | name,Name| mean the same
+        """)
+    void wrongFileOrOptionIsRefusedWithItsCause(String query, String header, String cause) {
+        Answer answer = add(query, header + "\na,192.0.2.1");
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains(cause);
+    }
+}

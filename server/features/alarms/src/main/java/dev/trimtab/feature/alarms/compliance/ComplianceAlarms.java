@@ -1,0 +1,134 @@
+package dev.trimtab.feature.alarms.compliance;
+
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.alarm.AlarmType;
+import dev.trimtab.core.port.alarm.Finding;
+import dev.trimtab.core.port.alarm.Findings;
+import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.feature.alarms.source.TargetCache;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.list.RowQuestion;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the compliance rules, and raises one alarm for each that is violated. A target is checked again only when it or its rules change. */
+public final class ComplianceAlarms implements AlarmSource {
+    private static final AlarmType NOT_COMPLIANT =
+            new AlarmType("not-compliant", "'trimtab compliance show RULE' lists the violations.");
+
+    private final Targets targets;
+    private final Supplier<List<ComplianceRule>> configured;
+    private final Violations violations;
+    private final InstantSource clock;
+    private TargetCache<Set<String>> violated = new TargetCache<>();
+    /** Null at the start and after a failure. */
+    private @Nullable List<ComplianceRule> rules;
+    /** The digests of the rules of each target. */
+    private Map<String, List<String>> ofTarget = Map.of();
+
+    public ComplianceAlarms(Kernel kernel, Supplier<List<ComplianceRule>> configured, Violations violations) {
+        this.targets = kernel.targets();
+        this.clock = kernel.clock();
+        this.configured = configured;
+        this.violations = violations;
+    }
+
+    @Override
+    public String name() {
+        return "compliance rules";
+    }
+
+    @Override
+    public List<AlarmType> types() {
+        return List.of(NOT_COMPLIANT);
+    }
+
+    @Override
+    public void check(Findings findings) {
+        List<ComplianceRule> now = configured.get();
+        Set<String> found = new HashSet<>();
+        try {
+            if (!now.equals(rules)) {
+                assign(now);
+            }
+            rules = now;
+            checkTargets(now).forEach(found::addAll);
+            violations.flush();
+        } catch (RuntimeException e) {
+            rules = null;
+            violated = new TargetCache<>();
+            throw e;
+        }
+        if (!targets.loading().isEmpty()) {
+            findings.keep(_ -> true);
+        }
+        // Whoever may read the rule sees this text, so it names no target.
+        now.stream()
+                .filter(rule -> found.contains(rule.digest()))
+                .forEach(rule -> findings.raise(new Finding(
+                                NOT_COMPLIANT.at(Resource.of(TargetId.SYSTEM, rule.entry())),
+                                Severity.WARNING,
+                                "The compliance rule " + rule.name() + " is violated")
+                        .mendedAt("/compliance?rule=" + rule.name())));
+    }
+
+    private void assign(List<ComplianceRule> now) {
+        ofTarget = new HashMap<>();
+        for (ComplianceRule rule : now) {
+            String digest = rule.digest();
+            rule.selection()
+                    .targets()
+                    .forEach(target -> ofTarget.computeIfAbsent(target, _ -> new ArrayList<>())
+                            .add(digest));
+        }
+        violations.begin(ofTarget::containsKey);
+    }
+
+    private List<Set<String>> checkTargets(List<ComplianceRule> now) {
+        Map<String, RowQuestion> questions = new HashMap<>();
+        now.forEach(rule -> questions.put(rule.digest(), new RowQuestion(rule.path(), rule.filter(), "")));
+        List<TargetView> views = now.isEmpty()
+                ? List.of()
+                : targets.all().stream()
+                        .filter(view -> !rulesOf(view).isEmpty())
+                        .toList();
+        return violated.of(
+                views,
+                view -> List.of(
+                        rulesOf(view),
+                        view.snapshot().revision(),
+                        view.snapshot().time(),
+                        view.model().id(),
+                        view.reported()),
+                view -> check(view, questions));
+    }
+
+    private List<String> rulesOf(TargetView view) {
+        return ofTarget.getOrDefault(view.snapshot().target().value(), List.of());
+    }
+
+    private Set<String> check(TargetView view, Map<String, RowQuestion> questions) {
+        Map<String, RowQuestion.Result> results = new HashMap<>();
+        for (String rule : rulesOf(view)) {
+            RowQuestion question = Objects.requireNonNull(questions.get(rule));
+            if (question.misfit(view.model()).isEmpty()) {
+                results.put(rule, question.ask(new VisibleTarget(view, Visibility.MASKED)));
+            }
+        }
+        return violations.update(view.snapshot().target(), results, clock.instant());
+    }
+}

@@ -1,0 +1,70 @@
+package dev.trimtab.feature.alarms.compliance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.data.QuestionResource;
+import dev.trimtab.contract.alarms.ComplianceRuleDto;
+import dev.trimtab.contract.alarms.ComplianceRulesDto;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.queries.list.AnswerPage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** {@code /api/v1/compliance-rules}. A report is the rule's question, asked now with the caller's rights. */
+public record ComplianceResource(Kernel kernel, Supplier<List<ComplianceRule>> rules, Violations violations) {
+
+    public ComplianceRulesDto list(Call<?> call) {
+        return new ComplianceRulesDto(visible(call).map(rule -> dto(call, rule)).toList());
+    }
+
+    private ComplianceRuleDto dto(Call<?> call, ComplianceRule rule) {
+        AnswerPage.Totals totals = page(call, rule, 0, "").totals().orElseThrow();
+        int unchecked = totals.gaps().values().stream().mapToInt(List::size).sum();
+        return new ComplianceRuleDto(
+                rule.name(),
+                rule.selection().selector(),
+                rule.path(),
+                rule.filter(),
+                totals.targets(),
+                totals.rows(),
+                unchecked);
+    }
+
+    public void report(Call<?> call) {
+        String name = call.param("name");
+        ComplianceRule rule = visible(call)
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Failure.NotFound("there is no compliance rule " + name + " that you may read")
+                        .asException());
+        QuestionResource.send(call, true, (limit, cursor) -> {
+            Map<TargetId, JsonNode> records = new HashMap<>();
+            return QuestionResource.dto(
+                    page(call, rule, limit, cursor),
+                    row -> Violations.since(records.computeIfAbsent(row.target(), violations::of), rule, row.path()));
+        });
+    }
+
+    private AnswerPage page(Call<?> call, ComplianceRule rule, int limit, String cursor) {
+        List<TargetId> targets = rule.selection().targets().stream()
+                .map(TargetId::new)
+                .filter(target -> kernel.authorizer()
+                        .decide(call.principal(), Action.READ, target)
+                        .allowsAnything())
+                .sorted()
+                .toList();
+        return AnswerPage.of(kernel.reads(), call.principal(), targets, rule.question(), limit, cursor);
+    }
+
+    private Stream<ComplianceRule> visible(Call<?> call) {
+        return kernel.reads().find(call.principal(), Action.READ, TargetId.SYSTEM).stream()
+                .flatMap(system ->
+                        rules.get().stream().filter(rule -> system.visibility().seesAllOf(rule.entry())));
+    }
+}

@@ -1,0 +1,53 @@
+package dev.trimtab.feature.alarms.compliance;
+
+import dev.trimtab.core.feed.Binds;
+import dev.trimtab.core.target.TargetLabels;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.feature.alarms.list.AlarmTree;
+import dev.trimtab.feature.alarms.list.Selection;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.queries.list.RowQuestion;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** An entry of {@code /system/alarms/compliance-rule}. */
+public record ComplianceRule(String name, Selection selection, String path, String filter, String fields) {
+
+    @Binds
+    static ComplianceRule of(String name, String selector, String path, String filter, String fields) {
+        return new ComplianceRule(name, new Selection(selector, Set.of()), path, filter, fields);
+    }
+
+    public ComplianceRule in(TargetLabels labels) {
+        return new ComplianceRule(name, selection.in(labels), path, filter, fields);
+    }
+
+    /** Its place in {@code system}. */
+    public Path entry() {
+        return AlarmTree.ALARMS.child(new PathElement("compliance-rule", Map.of("name", name)));
+    }
+
+    /** Changes with its question, since the violations of another question begin anew. */
+    String digest() {
+        return Violations.digest(name + "\n" + path + "\n" + filter);
+    }
+
+    RowQuestion question() {
+        return new RowQuestion(path, filter, fields);
+    }
+
+    /** Why it fits none of these models; empty if it fits one, or there is none. */
+    public Optional<String> problem(Stream<LoadedModel> models) {
+        try {
+            RowQuestion question = question();
+            models.forEach(question::misfit);
+            return question.misfitOfAll();
+        } catch (FailureException e) {
+            return Optional.of(e.failure().message());
+        }
+    }
+}

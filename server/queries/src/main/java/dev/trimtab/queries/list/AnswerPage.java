@@ -1,0 +1,104 @@
+package dev.trimtab.queries.list;
+
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.memory.WorkingMemory;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One page of the answer to a {@link RowQuestion} over many targets, in the order of targets and paths.
+ *
+ * @param totals of all pages; only the first page has them, so that later ones need not ask every target
+ * @param next the cursor of the next page; empty on the last one
+ */
+public record AnswerPage(List<String> columns, List<Row> rows, Optional<Totals> totals, Optional<String> next) {
+
+    /** One match. */
+    public record Row(TargetId target, String path, Map<String, String> values) {}
+
+    /** @param gaps the targets whose rows may be incomplete, by the reason */
+    public record Totals(int targets, int rows, Map<String, List<TargetId>> gaps) {}
+
+    /**
+     * Asks targets as a principal sees them.
+     *
+     * @param targets in the order of their names
+     * @param limit 0 to count only
+     * @param cursor empty for the first page
+     */
+    public static AnswerPage of(
+            ReadService reads,
+            Principal principal,
+            List<TargetId> targets,
+            RowQuestion question,
+            int limit,
+            String cursor) {
+        String[] after = (cursor.isEmpty() ? ":" : cursor).split(":", 2);
+        if (after.length < 2) {
+            throw RowQuestion.malformed("the cursor is not the 'next' of a page");
+        }
+        List<Row> rows = new ArrayList<>();
+        Map<String, List<TargetId>> gaps = new TreeMap<>();
+        int count = 0;
+        long bytes = 0;
+        for (TargetId target : targets) {
+            if (target.value().compareTo(after[0]) < 0 || (rows.size() > limit && !cursor.isEmpty())) {
+                continue;
+            }
+            RowQuestion.Result result = ask(reads, principal, target, question);
+            count += result.rows().size();
+            if (!result.gap().isEmpty()) {
+                gaps.computeIfAbsent(result.gap(), _ -> new ArrayList<>()).add(target);
+            }
+            if (rows.size() <= limit) {
+                for (Row row : rows(
+                        target, result, target.value().equals(after[0]) ? after[1] : "", limit + 1 - rows.size())) {
+                    bytes += row.path().length() + row.values().toString().length();
+                    WorkingMemory.current().need(WorkingMemory.COPIES * bytes);
+                    rows.add(row);
+                }
+            }
+        }
+        List<Row> page = rows.subList(0, Math.min(limit, rows.size()));
+        return new AnswerPage(
+                question.columns(),
+                page,
+                Optional.of(new Totals(targets.size(), count, gaps)).filter(_ -> cursor.isEmpty()),
+                rows.size() > limit && limit > 0
+                        ? Optional.of(
+                                page.getLast().target() + ":" + page.getLast().path())
+                        : Optional.empty());
+    }
+
+    private static List<Row> rows(TargetId target, RowQuestion.Result result, String after, int limit) {
+        var byPath = new TreeMap<String, RowQuestion.Row>();
+        result.rows().forEach(row -> byPath.put(row.path(), row));
+        return byPath.tailMap(after, false).entrySet().stream()
+                .limit(limit)
+                .map(row -> new Row(target, row.getKey(), row.getValue().values()))
+                .toList();
+    }
+
+    private static RowQuestion.Result ask(
+            ReadService reads, Principal principal, TargetId target, RowQuestion question) {
+        Optional<VisibleTarget> found;
+        try {
+            found = reads.find(principal, Action.READ, target);
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Unavailable) {
+                return RowQuestion.Result.unknown("the model is still being loaded");
+            }
+            throw e;
+        }
+        return found.map(question::ask).orElseGet(() -> RowQuestion.Result.unknown("the target was removed meanwhile"));
+    }
+}

@@ -1,0 +1,216 @@
+package dev.trimtab.queries.list;
+
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.Places;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
+
+/** A {@link RowQuestion} bound to the schema of one model. */
+final class ModelQuestion {
+    /** The innermost list on the question's path; the root if there is none. */
+    private final Instance list;
+    /** The containers from there to the end of the path. */
+    private final List<String> below = new ArrayList<>();
+
+    private final Optional<Filter> filter;
+    private final Map<String, LeafPath> tested = new LinkedHashMap<>();
+    private final Map<String, LeafPath> columns = new LinkedHashMap<>();
+    private final List<LeafPath> comparedState;
+    /** Whether the state decides which rows there are. If not, only configured entries are rows. */
+    private final boolean needsState;
+
+    private final Content content;
+
+    /** The entries of one list that the reader sees. */
+    private record Entries(VisibleList sight, List<DataContainerNode> nodes) {}
+
+    /** @throws dev.trimtab.engine.failure.FailureException if the question does not fit the model */
+    ModelQuestion(LoadedModel model, Path path, String filterText, List<String> fields) {
+        list = list(model, path);
+        filter = filterText.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new FilterParser(list, filterText, name -> tested.computeIfAbsent(name, this::leaf)).filter());
+        (fields.isEmpty() ? tested.keySet() : fields).forEach(name -> columns.put(name, leaf(name)));
+        comparedState = filter.stream()
+                .flatMap(ModelQuestion::compared)
+                .filter(LeafPath::isState)
+                .toList();
+        needsState = !(list.path().isRoot() || list.schema().config())
+                || tested.values().stream().anyMatch(LeafPath::isState);
+        content = needsState || columns.values().stream().anyMatch(LeafPath::isState) ? Content.ALL : Content.CONFIG;
+    }
+
+    private Instance list(LoadedModel model, Path path) {
+        Instance found = Instance.root(model);
+        SchemaNode node = model.root();
+        Path way = Path.ROOT;
+        for (PathElement element : path.elements()) {
+            way = way.child(element);
+            node = node.child(element.name());
+            if (node == null) {
+                throw RowQuestion.malformed("there is no node " + way);
+            }
+            if (node.kind() == Kind.LIST
+                    && !node.keys().isEmpty()
+                    && node.keys().containsAll(element.keys().keySet())) {
+                found = new Instance(way, node, found.id());
+                below.clear();
+            } else if (node.kind() == Kind.CONTAINER && element.keys().isEmpty()) {
+                below.add(element.name());
+            } else {
+                throw RowQuestion.malformed(way
+                        + (node.kind() == Kind.LEAF || node.kind() == Kind.LEAF_LIST
+                                ? " is a leaf; end the path above it, and name the leaf in the filter or the fields"
+                                : node.keys().isEmpty() ? " has no keys" : " has the keys " + node.keys()));
+            }
+        }
+        return found;
+    }
+
+    private LeafPath leaf(String name) {
+        return LeafPath.of(list, below.isEmpty() ? name : String.join("/", below) + "/" + name);
+    }
+
+    /** The leaves whose values the filter compares. One that is only tested for presence may be absent everywhere. */
+    private static Stream<LeafPath> compared(Filter filter) {
+        return switch (filter) {
+            case Filter.And both -> Stream.concat(compared(both.left()), compared(both.right()));
+            case Filter.Or either -> Stream.concat(compared(either.left()), compared(either.right()));
+            case Filter.Not not -> compared(not.negated());
+            case Filter.Compares compares -> Stream.of(compares.leaf());
+            case Filter.Contains contains -> Stream.of(contains.leaf());
+            case Filter.Present _ -> Stream.empty();
+        };
+    }
+
+    List<String> columns() {
+        return List.copyOf(columns.keySet());
+    }
+
+    RowQuestion.Result ask(VisibleTarget target) {
+        String gap = content == Content.ALL && target.view().reported().isEmpty() ? "the state is not known" : "";
+        if (needsState && !gap.isEmpty()) {
+            return RowQuestion.Result.unknown(gap);
+        }
+        List<Entries> all;
+        try {
+            all = entries(target);
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Malformed key) {
+                return RowQuestion.Result.unknown(key.message());
+            }
+            throw e;
+        }
+        if (all.isEmpty() && !target.visibility().seesAllOf(list.path())) {
+            return RowQuestion.Result.unknown("you may read no entry there");
+        }
+        List<RowQuestion.Row> rows = new ArrayList<>();
+        for (Entries some : all) {
+            VisibleList sight = some.sight();
+            for (DataContainerNode entry : some.nodes()) {
+                if (!sight.seesEverything() && !isReadable(tested, sight, entry)) {
+                    return RowQuestion.Result.unknown("you may not read all leaves of the filter");
+                }
+                if (filter.map(one -> one.matches(sight, entry)).orElse(true) && isRow(target, sight, entry)) {
+                    rows.add(new Found(sight, entry));
+                }
+            }
+        }
+        return unreported(all).map(RowQuestion.Result::unknown).orElse(new RowQuestion.Result(rows, gap));
+    }
+
+    private static boolean isReadable(Map<String, LeafPath> leaves, VisibleList sight, DataContainerNode entry) {
+        return leaves.values().stream().allMatch(leaf -> leaf.isReadable(sight, entry));
+    }
+
+    /** A column of state adds no rows. */
+    private boolean isRow(VisibleTarget target, VisibleList sight, DataContainerNode entry) {
+        return needsState
+                || content == Content.CONFIG
+                || !(entry instanceof MapEntryNode keyed)
+                || target.view()
+                        .snapshot()
+                        .read(sight.list().id().node(keyed.name()))
+                        .isPresent();
+    }
+
+    private List<Entries> entries(VisibleTarget target) {
+        if (list.path().isRoot()) {
+            var root = (DataContainerNode) target.view().around(list.id(), content);
+            return List.of(new Entries(VisibleList.of(target, list, true), List.of(root)));
+        }
+        List<Entries> all = new ArrayList<>();
+        for (Match match : target.find(list.path(), content, false)) {
+            Instance at = match.instance();
+            Instance whole =
+                    at.isEntry() ? new Instance(at.path(), at.schema(), at.id().coerceParent()) : at;
+            var sight = VisibleList.of(target, whole, true);
+            all.add(new Entries(
+                    sight,
+                    sight.seen(
+                            at.isEntry()
+                                    ? List.of((DataContainerNode) match.node())
+                                    : List.copyOf(Places.entries(match.node())))));
+        }
+        all.removeIf(some -> some.nodes().isEmpty());
+        return all;
+    }
+
+    /** A backend may report only a part of its state. Then neither the default of a leaf nor its absence is evidence. */
+    private Optional<String> unreported(List<Entries> all) {
+        return comparedState.stream()
+                .filter(leaf -> !(all.isEmpty() && list.schema().config())
+                        && all.stream().noneMatch(some -> reports(some, leaf)))
+                .findFirst()
+                .map(leaf -> "no value of " + leaf.leaf().path() + " is reported");
+    }
+
+    private static boolean reports(Entries some, LeafPath leaf) {
+        var stored = new VisibleList(some.sight().list(), some.sight().visibility(), Existence.STORED);
+        return some.nodes().stream().anyMatch(entry -> leaf.any(stored, entry, _ -> true));
+    }
+
+    private final class Found implements RowQuestion.Row {
+        private final VisibleList sight;
+        private final DataContainerNode entry;
+
+        Found(VisibleList sight, DataContainerNode entry) {
+            this.sight = sight;
+            this.entry = entry;
+        }
+
+        @Override
+        public String path() {
+            Path path = sight.path(entry);
+            for (String container : below) {
+                path = path.child(container);
+            }
+            return path.toString();
+        }
+
+        @Override
+        public Map<String, String> values() {
+            Map<String, String> values = new LinkedHashMap<>();
+            columns.forEach((name, leaf) -> values.compute(name, (_, _) -> leaf.text(sight, entry)));
+            return values;
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.trimtab.queries.list;
+
+import com.google.common.base.Splitter;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Asks targets of any model which of their entries match a filter. For one thread.
+ *
+ * <p>The path names a list, or a container or the root. Each entry of the list is a row. A container is a row also where nothing is
+ * stored in it.
+ */
+public final class RowQuestion {
+    private static final int PATH_MAX = 1024;
+    private static final int FIELDS_MAX = 50;
+    private static final int REASONS_MAX = 5;
+
+    private final Path path;
+    private final String filter;
+    private final List<String> fields;
+    private final Map<LoadedModel, ModelQuestion> byModel = new HashMap<>();
+    private final Map<LoadedModel, String> misfits = new HashMap<>();
+
+    /**
+     * The matches of one target.
+     *
+     * @param gap why the rows may be incomplete; empty if they are complete
+     */
+    public record Result(List<Row> rows, String gap) {
+        public static Result unknown(String reason) {
+            return new Result(List.of(), reason);
+        }
+    }
+
+    /** One match. Its texts are made when they are asked for, since most matches are only counted. */
+    public interface Row {
+        String path();
+
+        /** By the names of the columns; a leaf without a value is left out. */
+        Map<String, String> values();
+    }
+
+    /**
+     * Checks what does not depend on a model.
+     *
+     * @param filter a {@link Filter}; empty for all entries
+     * @param fields the leaves to show, with commas between them; empty for those of the filter
+     * @throws FailureException with {@code Malformed}
+     */
+    public RowQuestion(String path, String filter, String fields) {
+        this.path = parse(path);
+        this.filter = filter;
+        this.fields =
+                fields.isEmpty() ? List.of() : Splitter.on(',').trimResults().splitToList(fields);
+        if (this.fields.size() > FIELDS_MAX) {
+            throw malformed("a question has at most " + FIELDS_MAX + " fields");
+        }
+    }
+
+    private static Path parse(String text) {
+        if (text.length() > PATH_MAX) {
+            throw malformed("the path has more than " + PATH_MAX + " characters");
+        }
+        try {
+            return Path.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw malformed("'" + text + "' is no path: " + e.getMessage());
+        }
+    }
+
+    static FailureException malformed(String message) {
+        return new Failure.Malformed(Path.ROOT, message).asException();
+    }
+
+    /** Why the question does not fit a model; empty if it does. */
+    public Optional<String> misfit(LoadedModel model) {
+        if (!byModel.containsKey(model) && !misfits.containsKey(model)) {
+            try {
+                byModel.put(model, new ModelQuestion(model, path, filter, fields));
+            } catch (FailureException e) {
+                misfits.put(
+                        model, "in the model " + model.id() + ", " + e.failure().message());
+            }
+        }
+        return Optional.ofNullable(misfits.get(model));
+    }
+
+    /** Why it fits none of the models that it has met; empty if it fits one, or has met none. */
+    public Optional<String> misfitOfAll() {
+        return byModel.isEmpty() && !misfits.isEmpty()
+                ? Optional.of(
+                        misfits.values().stream().sorted().limit(REASONS_MAX).collect(Collectors.joining("; ")))
+                : Optional.empty();
+    }
+
+    /** The names of the columns; none before a model was found that it fits. */
+    public List<String> columns() {
+        return byModel.values().stream().findAny().map(ModelQuestion::columns).orElse(fields);
+    }
+
+    /** From the stored configuration and the state that was reported last. No device is asked. */
+    public Result ask(VisibleTarget target) {
+        return misfit(target.model())
+                .map(Result::unknown)
+                .orElseGet(() ->
+                        Objects.requireNonNull(byModel.get(target.model())).ask(target));
+    }
+}
