@@ -30,7 +30,7 @@ class GrammarTest {
 
     /** Labels of what the server has no list of, and of what is completed from the model. */
     private static final Set<String> NO_NAMES = Set.of(
-            ("ACTION BITS COUNT DAYS DIR FILE FOLDER FORM FROM HOST HOST:PORT HOST[:PORT] INPUT KEY KEY=VALUE MODULE OUTCOME PART"
+            ("ACTION BITS COUNT DAYS DIR FIELD=VALUE FILE FILTER FOLDER FORM FROM HEADING=FIELD HOST HOST:PORT HOST[:PORT] INPUT KEY KEY=VALUE LEAVES MODULE OUTCOME PART"
                             + " PATH POOL PORT QUIRK SECONDS SELECTOR SEVERITY SOURCE STATES STATUS TEXT TIME TO URL VALUE WHY")
                     .split(" ", -1));
 

@@ -28,17 +28,15 @@ final class TargetsAddCommand {
         Declaration add = targets.verb(
                 "add",
                 "Adds the devices of a CSV or XLSX file, such as NetBox's export, in one transaction.",
-                "Example: trimtab targets add --model openconfig --model-version 1.0.0 --credentials lab --dry-run devices.csv");
+                "Example: trimtab targets add --model openconfig --version 1.0.0 --credentials lab --dry-run devices.csv");
         var file = add.argument("FILE", "the file, or - for standard input", Path.class);
         Map<String, Supplier<Optional<String>>> named = new LinkedHashMap<>();
         named.put("model", add.optionOf("--model MODEL", "the model of new targets", String.class));
-        named.put("version", add.optionOf("--model-version VERSION", "its version", String.class));
-        named.put(
-                "credentials",
-                add.optionOf("--credentials CREDENTIALS", "the credentials of new targets", String.class));
+        named.put("version", add.optionOf("--version VERSION", "its version", String.class));
+        named.put("credentials", add.optionOf("--credentials NAME", "the credentials of new targets", String.class));
         named.put("protocol", add.optionOf("--protocol TEXT", "gnmi or netconf", String.class));
         named.put("port", add.optionOf("--port PORT", "the port of new targets", String.class));
-        named.put("profile", add.optionOf("--profile TEXT", "their device profile, such as sr-linux", String.class));
+        named.put("profile", add.optionOf("--profile NAME", "their device profile, such as sr-linux", String.class));
         var others = add.repeatedOption(
                 "--default FIELD=VALUE",
                 "any other setting of new targets, such as drift=report or label:region=north");

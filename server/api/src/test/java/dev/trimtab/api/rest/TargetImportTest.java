@@ -93,7 +93,7 @@ final class TargetImportTest {
                         "line 4: column name",
                         "line 5: it has 2 values",
                         "line 6: column protocol",
-                        "line 7: column model");
+                        "line 7: the target");
         assertThat(rest.get("/api/v1/targets/good").status()).isEqualTo(404);
     }
 

@@ -1,7 +1,6 @@
 package dev.trimtab.api.rest.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.http.Json;
@@ -30,7 +29,7 @@ final class TargetImportPlan {
     private final TargetFields fields;
     private final Map<String, JsonNode> defaults;
     private final boolean updates;
-    private final ArrayNode entries = Json.array();
+    private final Map<String, JsonNode> entries = new LinkedHashMap<>();
     private int added;
     private int updated;
 
@@ -41,16 +40,20 @@ final class TargetImportPlan {
         this.updates = updates;
     }
 
-    /** Plans each device, and returns the one operation. */
-    Operation against(VisibleTarget system) {
+    void compareWith(VisibleTarget system) {
         for (DeviceTable.Device device : table.devices) {
             system.find(TargetOperations.path(new TargetId(device.name())), Content.CONFIG, false).stream()
                     .findFirst()
                     .ifPresentOrElse(
                             match -> update(device, Json.read(system.json(match, WITH_DEFAULTS))), () -> add(device));
         }
-        byte[] json =
-                Json.bytes(entries.isEmpty() ? Json.object() : Json.object().set("target", entries));
+    }
+
+    Operation operation() {
+        byte[] json = Json.bytes(
+                entries.isEmpty()
+                        ? Json.object()
+                        : Json.object().set("target", Json.array().addAll(entries.values())));
         return new Operation.Update(TargetId.SYSTEM, TargetOperations.list().parent(), new Value.Json(json, true));
     }
 
@@ -102,11 +105,12 @@ final class TargetImportPlan {
     }
 
     private void write(DeviceTable.Device device, Map<String, JsonNode> values) {
-        entries.add(fields.entry(values).put(TargetFields.NAME, device.name()));
+        entries.put(device.name(), fields.entry(values).put(TargetFields.NAME, device.name()));
     }
 
-    /** Turns the violations of its targets into faults of their lines. */
-    void locate(List<Violation> violations) {
+    /** Turns violations into faults of lines, and leaves those lines out. Returns whether there was one. */
+    boolean locate(List<Violation> violations) {
+        int before = entries.size();
         Map<String, DeviceTable.Device> byName = Maps.uniqueIndex(table.devices, DeviceTable.Device::name);
         int depth = TargetOperations.list().elements().size();
         for (Violation violation : violations) {
@@ -115,9 +119,14 @@ final class TargetImportPlan {
                     ? null
                     : byName.get(path.get(depth - 1).keys().get(TargetFields.NAME));
             if (device != null) {
-                table.fault(device.line(), path.getLast().name(), violation.message());
+                table.fault(
+                        device.line(),
+                        path.size() == depth ? "the target" : path.getLast().name(),
+                        violation.message());
+                entries.remove(device.name());
             }
         }
+        return entries.size() < before;
     }
 
     TargetImportDto summary(ApiChangeDto change) {

@@ -19,11 +19,13 @@ import dev.trimtab.model.TargetId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** {@code POST /api/v1/target-imports}: the body is a table of devices, and becomes one transaction. */
 public record TargetImportResource(Kernel kernel, Changes changes) {
     private static final int BYTES_MAX = 32 << 20;
     private static final int PAIRS_CHARS_MAX = 4096;
+    private static final int STAGES_MAX = 3;
 
     public void post(Call<?> call) {
         Query query = call.query();
@@ -46,21 +48,23 @@ public record TargetImportResource(Kernel kernel, Changes changes) {
                         query.truth("skip-without-address", false)));
         var plan = new TargetImportPlan(table, fields, defaults(query, fields), query.truth("update", false));
         table.read(call.file(BYTES_MAX));
-        var request = new Changes.Request(
-                call.principal(), List.of(plan.against(system)), Map.of(TargetId.SYSTEM, system.revision()), write);
-        CommitResult result;
-        try {
-            // A file with faults is tried too, so that one run names the faults of the other rows.
-            result = changes.commit(table.faults().isEmpty() ? request : request.dryRun());
-        } catch (FailureException e) {
-            if (e.failure() instanceof Failure.Invalid invalid) {
-                plan.locate(invalid.violations());
+        plan.compareWith(system);
+        CommitResult result = null;
+        // The server checks in stages. The rows without faults are tried again, so that one run names all faults.
+        for (int stage = 0; result == null && stage < STAGES_MAX; stage++) {
+            var request = new Changes.Request(
+                    call.principal(), List.of(plan.operation()), Map.of(TargetId.SYSTEM, system.revision()), write);
+            try {
+                result = changes.commit(table.faults().isEmpty() ? request : request.dryRun());
+            } catch (FailureException e) {
+                if (!(e.failure() instanceof Failure.Invalid invalid && plan.locate(invalid.violations()))) {
+                    requireNoFaults(table);
+                    throw e;
+                }
             }
-            requireNoFaults(table);
-            throw e;
         }
         requireNoFaults(table);
-        Changes.send(call.ctx(), plan.summary(changes.answerOf(call, result, write, false)));
+        Changes.send(call.ctx(), plan.summary(changes.answerOf(call, Objects.requireNonNull(result), write, false)));
     }
 
     private static void requireNoFaults(DeviceTable table) {
