@@ -109,7 +109,7 @@ class StoredDataTest {
             assertRecordsOfFormat2(server);
         }
 
-        assertThat(folder.resolve("data/FORMAT")).content().startsWith("trimtab-store 4 ");
+        assertThat(folder.resolve("data/FORMAT")).content().startsWith("trimtab-store 5 ");
     }
 
     /** The member was killed while a commit waited for confirmation. */

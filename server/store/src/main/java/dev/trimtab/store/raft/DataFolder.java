@@ -26,7 +26,8 @@ final class DataFolder implements AutoCloseable {
     /** What this version writes. */
     private static final String FORMAT = "trimtab-store " + Versions.DATA_FORMAT;
     /** Read as they are. Opening one changes the mark, so that its own release does not misread what is added. */
-    private static final List<String> EARLIER_FORMATS = List.of("trimtab-store 2", "trimtab-store 3");
+    private static final List<String> EARLIER_FORMATS =
+            List.of("trimtab-store 2", "trimtab-store 3", "trimtab-store 4");
 
     static final String FORMAT_FILE = "FORMAT";
     static final String TRANSACTIONS = "transactions";
