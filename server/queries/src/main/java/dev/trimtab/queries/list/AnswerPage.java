@@ -25,7 +25,7 @@ public record AnswerPage(List<String> columns, List<Row> rows, Optional<Totals> 
     /** One match. */
     public record Row(TargetId target, String path, Map<String, String> values) {}
 
-    /** @param gaps the targets whose rows may be incomplete, by the reason */
+    /** {@code gaps} has the targets whose rows may be incomplete, by the reason. */
     public record Totals(int targets, int rows, Map<String, List<TargetId>> gaps) {}
 
     /**

@@ -103,8 +103,9 @@ record TargetFields(SchemaNode target) {
                     ? Optional.ofNullable(label.child("value"))
                     : Optional.empty();
         }
-        return Stream.of(target, Objects.requireNonNull(target.child("connection")))
-                .flatMap(parent -> parent.children().stream())
+        return Stream.concat(
+                        target.children().stream(),
+                        Objects.requireNonNull(target.child("connection")).children().stream())
                 .filter(node -> node.name().equals(field) && node.kind() == SchemaNode.Kind.LEAF && node.config())
                 .findFirst();
     }

@@ -56,7 +56,7 @@ public record ChangeRequestResource(
         return view;
     }
 
-    /** @param answer gets the page and the total */
+    /** One page; {@code answer} gets it and the total. */
     public <T> T list(Call<?> call, BiFunction<List<ApprovalDto>, @Nullable Integer, T> answer) {
         List<String> known = Stream.of(ChangeRequest.Status.values())
                 .map(ChangeRequest.Status::word)
