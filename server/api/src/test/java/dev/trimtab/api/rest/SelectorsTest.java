@@ -197,4 +197,25 @@ final class SelectorsTest {
                     .containsExactly("" + index, "" + (index - 1));
         }
     }
+
+    @Test
+    void pendingCommitsHavePagesAndASelector() {
+        rest.post(TRANSACTIONS + "?confirm-within=600", "{'operations': [" + set("region=north", QCI, 7) + "]}");
+        rest.post(TRANSACTIONS + "?confirm-within=900", "{'operations': [" + set("region=south", QCI, 7) + "]}");
+        JsonNode second = rest.get("/api/v1/pending-commits?limit=1&offset=1").json();
+
+        assertThat(second.path("total").asInt()).isEqualTo(2);
+        assertThat(second.path("commits"))
+                .hasSize(1)
+                .isEqualTo(rest.get("/api/v1/pending-commits?selector=region=south")
+                        .json()
+                        .path("commits"));
+        assertThat(rest.get("/api/v1/pending-commits").json().has("total")).isFalse();
+        assertThat(rest.get("/api/v1/change-requests?status=waiting&limit=1")
+                        .json()
+                        .path("total")
+                        .asInt(-1))
+                .isZero();
+        assertThat(rest.get("/api/v1/approvals?status=open").status()).isEqualTo(400);
+    }
 }

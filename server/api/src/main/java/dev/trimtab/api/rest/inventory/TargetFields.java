@@ -28,12 +28,12 @@ record TargetFields(SchemaNode target) {
     static final String NAME = "name";
     static final String ADDRESS = "address";
     static final String LABEL = "label:";
-    /** A list of NetBox's tags, which become labels. */
+    /** A list of tags with commas between them, which become labels. */
     static final String TAGS = "tags";
 
     static final String IGNORE = "ignore";
 
-    /** Other headings, the best first: a file may have several addresses. Source: NetBox 3 and 4, DeviceTable. */
+    /** Other headings, the best first: a file may have several addresses.  */
     private static final Map<String, List<String>> HEADINGS = Map.of(
             NAME,
             List.of("device", "device-name", "hostname", "host-name"),

@@ -1,4 +1,4 @@
-/** Adds targets from a table of devices, such as the export of NetBox. */
+/** Adds targets from a table of devices, such as the export of an inventory. */
 @NullMarked
 package dev.trimtab.api.rest.inventory;
 
