@@ -1,17 +1,18 @@
 # One change at many places, in waves: ./trimtab apply -f workflow/library/rolling-change.yaml
 target: system
-path: /system/workflows/workflow[name=rolling-change][version=1.0.0]
+path: /system/workflows/workflow[name=rolling-change][version=1.1.0]
 value:
   group: [operator]
   setting:
     - {name: soak, value: PT5M} # how long each wave has to be healthy before the next one
     - {name: within, value: PT15M} # how long a wave has to become so
+    - {name: maxAbsent, value: 10%} # how many places may be on devices that do not answer: a number, or a share
   definition: |
     document:
       dsl: 1.0.0
       namespace: trimtab
       name: rolling-change
-      version: 1.0.0
+      version: 1.1.0
       title: Rolling change
       summary: Makes one change at 10 % of the places, then at 25 %, then at the rest. If a wave is not healthy, everything is as before.
       metadata:
@@ -45,38 +46,49 @@ value:
                 condition: {type: string, title: Condition, description: In jq}
     do:
       - plan:
-          set: >-
-            ${ (.places | length) as $n
-              | ([1, ($n * 0.10 | ceil)] | max) as $first
-              | ($first + ($n * 0.25 | ceil)) as $second
-              | {value, health, waves: [.places[:$first], .places[$first:$second], .places[$second:]] | map(select(length > 0))} }
+          call: rollout.plan-places
+          with:
+            request: '${ . }'
+            soak: '${ $settings.soak }'
+            within: '${ $settings.within }'
+            max-absent: '${ $settings.maxAbsent // "10%" }'
           export: {as: .}
-      - roll:
-          for: {each: wave, at: number, in: .waves}
+      - begin:
+          set: {}
+          metadata:
+            compensate:
+              - awaitBack:
+                  call: rollout.await-back
+                  with: {rollout: '${ $context }'}
+                  export: {as: $context + .}
+      - waves:
+          for: {each: number, in: '[range(1; ($context.waves | length) + 1)]'}
           do:
-            - change:
-                call: trimtab.set
-                with:
-                  comment: '${ "Wave " + ($number + 1 | tostring) + " of " + ($context.waves | length | tostring) }'
-                  operations: '${ $wave | map({target, update: .path, value: $context.value}) }'
+            - startWave:
+                call: rollout.start-wave
+                with: {rollout: '${ $context }', wave: '${ $number }'}
+                export: {as: $context + .}
                 metadata:
                   compensate:
-                    - back:
-                        call: trimtab.undo
-                        with: {transaction: '${ .output.transaction }'}
-            - applied:
-                if: .changed
-                call: trimtab.require
-                with: {transaction: '${ .transaction }', outcome: applied, within: '${ $settings.within }'}
+                    - goBack:
+                        call: rollout.go-back
+                        with: {rollout: '${ $context }', transaction: '${ .output.transaction }'}
+                        export: {as: $context + .}
             - soak:
-                if: $context.health != null
-                call: trimtab.require
-                with:
-                  places: '${ $wave | map({target, path: (.health // (.path + ($context.health.path // "")))}) }'
-                  condition: '${ $context.health.condition }'
-                  within: '${ $settings.within }'
-                  steady-for: '${ $settings.soak }'
-            - rest:
-                if: $context.health == null
-                wait: '${ $settings.soak }'
-    output: {as: '{places: ([$context.waves[][]] | length), waves: ($context.waves | length)}'}
+                if: $context.problem == null
+                call: rollout.soak
+                with: {rollout: '${ $context }'}
+                export: {as: $context + .}
+            - stop:
+                if: $context.problem != null
+                raise:
+                  error: {type: 'https://trimtab.dev/problems/rollout', status: 409, title: The rollout stopped, detail: '${ $context.problem }'}
+      - finish:
+          call: rollout.finish
+          with: {rollout: '${ $context }'}
+          export: {as: $context + .}
+      - stop:
+          if: $context.problem != null
+          raise:
+            error: {type: 'https://trimtab.dev/problems/rollout', status: 409, title: The rollout stopped, detail: '${ $context.problem }'}
+    output: {as: '$context | {places, waves: (.waves | length), absent}'}

@@ -26,11 +26,16 @@
   <build>
     <resources>
       <resource>
-        <!-- The workflow that runs without being configured. -->
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- The workflows that the server has built in. -->
         <directory>../../../workflow/library</directory>
         <targetPath>dev/trimtab/feature/rollouts</targetPath>
         <includes>
           <include>rollout.yaml</include>
+          <include>change-rollout.yaml</include>
+          <include>rolling-change.yaml</include>
         </includes>
       </resource>
     </resources>

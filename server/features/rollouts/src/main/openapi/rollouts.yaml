@@ -1,6 +1,6 @@
 # Rollouts. A fragment of the API; see docs/how-to/add-an-endpoint.md.
 tags:
-  - {name: rollouts, description: 'New versions of a deployment, wave by wave.'}
+  - {name: rollouts, description: 'New versions of a deployment, changes and templates, wave by wave.'}
 
 paths:
   /api/v1/rollouts:
@@ -35,7 +35,8 @@ paths:
         A rollout is an instance of the workflow rollout, with the same id and the same rights. The version is first validated for every
         cluster. An earlier rollout of the deployment that only waits for skipped clusters ends.
       parameters:
-        - name: Idempotency-Key
+        - &rollout-key
+          name: Idempotency-Key
           in: header
           description: A repeated request with the same key gives the rollout of the first one.
           schema: {type: string, maxLength: 200}
@@ -53,7 +54,7 @@ paths:
                 deployment: {type: string}
                 version: {type: string, description: A version of the deployment's bundle.}
                 downgrade: {type: boolean, description: Whether a lower version is meant.}
-      responses:
+      responses: &rollout-started
         <<: *read-one
         '201':
           description: The rollout that was started.
@@ -64,6 +65,45 @@ paths:
         '403': {$ref: '#/components/responses/Denied'}
         '409': {$ref: '#/components/responses/Conflict'}
         '422': {$ref: '#/components/responses/Invalid'}
+  /api/v1/rollouts/changes:
+    post:
+      operationId: startChangeRollout
+      x-right: administers
+      tags: [rollouts]
+      summary: Make a change of many targets in waves
+      description: >-
+        The body is that of a transaction, and is first tried as one. The targets that it would change are the members. The rollout is an
+        instance of the workflow change-rollout, and each wave is a transaction of the caller.
+      parameters: &rollout-options
+        - *rollout-key
+        - {name: policy, in: query, description: 'An entry of /system/rollouts/policy. Without one the waves are 10 %, 25 % and the rest.', schema: {type: string}}
+        - {name: comment, in: query, description: 'Why, for the history.', schema: {type: string, maxLength: 1000}}
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/TransactionRequest'}}
+      responses: *rollout-started
+  /api/v1/rollouts/templates:
+    post:
+      operationId: startTemplateRollout
+      x-right: administers
+      tags: [rollouts]
+      summary: Bring a new version of a service's template to its targets in waves
+      description: The targets whose values it would change are the members. The others keep the output of the present version until the end.
+      parameters: *rollout-options
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              x-record: NewTemplateRollout
+              type: object
+              additionalProperties: false
+              required: [service, template]
+              properties:
+                service: {type: string, description: A service that exists.}
+                template: {type: string, description: 'With the same model, instances and pools as the present one.'}
+      responses: *rollout-started
   /api/v1/rollouts/{id}:
     parameters: &rollout
       - {name: id, in: path, required: true, description: Id of a rollout., schema: {type: string}}
@@ -139,9 +179,11 @@ components:
       required: [id, target, deployment, version, status, by, started, wave, waveCount]
       properties:
         id: {type: string, description: 'Also that of its workflow instance, where an approval is answered.'}
-        target: {type: string}
-        deployment: {type: string}
-        version: {type: string}
+        target: {type: string, description: 'Of a change or a template, system.'}
+        deployment: {type: string, description: 'Of a change, its title; of a template, the service.'}
+        version: {type: string, description: Empty unless it is of a bundle.}
+        kind: {type: string, enum: [bundle, change, template]}
+        title: {type: string, description: What is rolled out. It has no values.}
         fromVersion: {type: string, description: The deployment's version at the start.}
         status:
           type: string
@@ -152,7 +194,7 @@ components:
         ended: {type: string, format: date-time}
         wave: {type: integer, description: 'The wave that was started last, from 1; 0 before the first.'}
         waveCount: {type: integer, description: 0 until the plan is made.}
-        message: {type: string, description: Why it has stopped or goes back.}
+        message: {type: string, description: 'Why it has stopped or goes back, and which targets were not reached.'}
         waiting:
           x-record: WorkflowWaiting
           title: RolloutWaiting
@@ -182,7 +224,7 @@ components:
         clusters: {type: array, items: {$ref: '#/components/schemas/RolloutCluster'}}
     RolloutCluster:
       type: object
-      description: Versions and health are those of this moment, and are left out if you may not read the cluster.
+      description: A cluster, a target or a place. Versions and health are those of a cluster at this moment, and are left out if you may not read the cluster.
       required: [name, standing]
       properties:
         name: {type: string}

@@ -38,7 +38,7 @@ public final class Engine {
 
     public State start(JsonNode input) {
         JsonNode none = NullNode.getInstance();
-        List<State.Frame> first = List.of(new State.Frame(DefinitionReader.DO, 0, input, Map.of(), null, 0, null));
+        List<State.Frame> first = List.of(new State.Frame(DefinitionReader.DO, 0, none, Map.of(), null, 0, null));
         var state =
                 new State(State.Status.RUNNING, input, first, input, none, null, List.of(), false, List.of(), 0, null);
         return next(state, facts.started(), Progress::begin);

@@ -33,6 +33,7 @@ class LibraryTest {
                 "register-cluster",
                 "rolling-change",
                 "rollout",
+                "change-rollout",
                 "accept-version",
                 "slice-isolation",
                 "slice-from-template"

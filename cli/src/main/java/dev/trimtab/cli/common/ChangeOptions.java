@@ -66,15 +66,30 @@ public final class ChangeOptions {
         return waitSeconds > 0 || undoIfRefused;
     }
 
+    /** Whether an option is given that only makes sense for a single transaction. */
+    public boolean isOfOneTransaction() {
+        return waits() || confirmSeconds > 0;
+    }
+
+    /** The request with the comment and an idempotency key. */
+    public ApiRequest identified(ApiRequest request) {
+        return commented(request)
+                .header(
+                        "Idempotency-Key",
+                        idempotencyKey.isEmpty() ? UUID.randomUUID().toString() : idempotencyKey);
+    }
+
+    /** A header cannot carry every character of a comment; the query can. */
+    private ApiRequest commented(ApiRequest request) {
+        return comment.isEmpty() ? request : request.query("comment", comment);
+    }
+
     /** The request with everything that the options ask for. */
     public ApiRequest apply(ApiRequest request) {
-        // A header cannot carry every character of a comment; the query can.
-        ApiRequest asked = comment.isEmpty() ? request : request.query("comment", comment);
         if (dryRun) {
-            return asked.query("dry-run", "true");
+            return commented(request).query("dry-run", "true");
         }
-        String key = idempotencyKey.isEmpty() ? UUID.randomUUID().toString() : idempotencyKey;
-        asked = asked.header("Idempotency-Key", key);
+        ApiRequest asked = identified(request);
         if (confirmSeconds > 0) {
             asked = asked.query("confirm-within", Long.toString(confirmSeconds));
         }

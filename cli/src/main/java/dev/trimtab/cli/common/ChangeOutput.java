@@ -38,6 +38,10 @@ public final class ChangeOutput {
         output = new OutputOptions(terminal);
     }
 
+    public OutputOptions format() {
+        return output;
+    }
+
     public boolean forPeople() {
         return output.forPeople();
     }

@@ -12,7 +12,7 @@ import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Mixin;
 
 /** Makes a change of many operations: shows the difference first, asks, and commits just that difference or nothing. */
@@ -43,10 +43,30 @@ public final class PlannedChange {
      * @throws dev.trimtab.client.RefusedException also when another change has come since the difference was shown
      */
     public int make(ApiClient api, ObjectNode body) throws IOException {
-        ApiRequest request = Call.of(TransactionsApi.COMMIT_TRANSACTION)
+        return make(api, body, planned -> commit(api, transaction().body(planned)));
+    }
+
+    /** The same in another way than as one transaction. The {@code maker} gets the body that stands for what was shown. */
+    public int make(ApiClient api, ObjectNode body, ToIntFunction<ObjectNode> maker) throws IOException {
+        return make(api, transaction().body(body), plan -> maker.applyAsInt(basedOn(plan, body)));
+    }
+
+    private static ApiRequest transaction() {
+        return Call.of(TransactionsApi.COMMIT_TRANSACTION)
                 .longerBy(MANY_TARGETS)
                 .request();
-        return make(api, request.body(body), plan -> request.body(basedOn(plan, body)));
+    }
+
+    private int commit(ApiClient api, ApiRequest request) {
+        return output.print(api.send(options.apply(request)), options);
+    }
+
+    public ChangeOptions options() {
+        return options;
+    }
+
+    public ChangeOutput output() {
+        return output;
     }
 
     /**
@@ -56,7 +76,7 @@ public final class PlannedChange {
      */
     public int commit(ApiClient api, String changeSet) throws IOException {
         ApiRequest request = Call.of(ReviewsApi.COMMIT_CHANGE_SET, changeSet).request();
-        return make(api, request, _ -> request);
+        return make(api, request, _ -> commit(api, request));
     }
 
     /** Whether a person at a terminal waits for the question. */
@@ -69,8 +89,8 @@ public final class PlannedChange {
         return output.make(api, planned, options);
     }
 
-    /** @param change the request that makes what was planned */
-    private int make(ApiClient api, ApiRequest request, Function<ApiChangeDto, ApiRequest> change) throws IOException {
+    /** @param change makes what was planned, and gives the exit code */
+    private int make(ApiClient api, ApiRequest request, ToIntFunction<ApiChangeDto> change) throws IOException {
         if (!output.forPeople() && !options.yes() && !options.dryRun()) {
             throw new WrongInputException("a program cannot be asked: give --yes or --dry-run");
         }
@@ -89,7 +109,7 @@ public final class PlannedChange {
         if (!options.yes() && !output.agrees()) {
             return ExitCode.REFUSED;
         }
-        return output.print(api.send(options.apply(change.apply(plan))), options);
+        return change.applyAsInt(plan);
     }
 
     /** The plan's revisions are those that the change would lead to. */

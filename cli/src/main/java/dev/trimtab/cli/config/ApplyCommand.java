@@ -3,6 +3,7 @@ package dev.trimtab.cli.config;
 import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.RolloutOption;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
@@ -78,6 +79,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private final PlannedChange change;
 
+    @Mixin
+    private final RolloutOption rollout = new RolloutOption();
+
     public ApplyCommand(Terminal terminal) {
         this.terminal = terminal;
         server = new ServerOptions(terminal);
@@ -110,13 +114,16 @@ public final class ApplyCommand implements Callable<Integer> {
                 .distinct()
                 .forEach(terminal::warn);
         try (ApiClient api = server.connect()) {
-            return change.make(api, transaction.body(api));
+            return rollout.make(api, change, transaction.body(api));
         }
     }
 
     private int applyPlan(Path file) throws IOException {
         if (!files.isEmpty() || !target.isEmpty() || !selector.isEmpty() || replace) {
             throw new WrongInputException("--plan goes with none of --file, --target, --selector and --replace");
+        }
+        if (rollout.isGiven(change.options())) {
+            throw new WrongInputException("a saved plan is one transaction, and does not go with --rollout");
         }
         ApiRequest request = SavedPlan.request(terminal, file);
         try (ApiClient api = server.connect()) {

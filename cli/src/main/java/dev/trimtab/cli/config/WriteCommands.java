@@ -6,7 +6,9 @@ import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.common.TargetsOption;
 import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.cli.grammar.RolloutOption;
 import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.contract.targets.TargetsApi;
@@ -59,13 +61,25 @@ public final class WriteCommands {
 
     private static void changes(Declaration command, Declaration.Step<Call<?, ?>> request) {
         PlannedChange change = command.options(new PlannedChange(command.terminal()));
+        RolloutOption rollout = command.options(new RolloutOption());
         command.runs(api -> {
+            boolean isInWaves = rollout.isGiven(change.options());
             Call<?, ?> call = request.get(api);
-            return call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION) && change.canAsk()
-                    ? change.make(api, (ObjectNode)
-                            Objects.requireNonNull(call.request().body()))
+            boolean isTransaction = call.endpoint().equals(TransactionsApi.COMMIT_TRANSACTION);
+            if (isInWaves && !isTransaction) {
+                throw new WrongInputException("--rollout is for many targets; choose them with --selector");
+            }
+            if (isTransaction && change.canAsk()) {
+                return rollout.make(api, change, body(call));
+            }
+            return isInWaves && !change.options().dryRun()
+                    ? RolloutOption.starter().change(api, body(call), rollout.wanted(change.options(), change.output()))
                     : change.send(api, call.request());
         });
+    }
+
+    private static ObjectNode body(Call<?, ?> call) {
+        return (ObjectNode) Objects.requireNonNull(call.request().body());
     }
 
     public static void diff(Declaration diff) {

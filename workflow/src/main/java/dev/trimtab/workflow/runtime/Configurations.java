@@ -64,7 +64,7 @@ public final class Configurations {
         }
     }
 
-    static Path path(String text) {
+    public static Path path(String text) {
         try {
             return Path.parse(text);
         } catch (IllegalArgumentException e) {

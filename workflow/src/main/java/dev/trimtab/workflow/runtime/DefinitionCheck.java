@@ -117,11 +117,15 @@ public final class DefinitionCheck implements Plugin {
         Map<String, String> keys = node.path().elements().getLast().keys();
         String name = keys.getOrDefault("name", "");
         String version = keys.getOrDefault("version", "");
+        String newer = Optional.ofNullable(before)
+                .flatMap(library::successor)
+                .map(Definition::version)
+                .orElse(version);
         long running = instances.all().stream()
                 .map(Instances.Kept::instance)
                 .filter(one -> one.ended() == null
                         && one.workflow().equals(name)
-                        && one.version().equals(version))
+                        && (one.version().equals(version) || one.version().equals(newer)))
                 .count();
         if (running > 0 && (before != null || !library.hasDefinition(after))) {
             return List.of(violation(node.path(), running + " instances run in this version; add another version"));

@@ -9,6 +9,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
@@ -91,8 +92,15 @@ public final class Definitions {
     private Known read(TargetView system, Map<String, Definition> before) {
         Map<String, Definition> parsed = new HashMap<>();
         var seen = new VisibleTarget(system, Visibility.ALL);
-        List<Workflow> workflows = seen.find(ALL, Content.CONFIG, false).stream()
-                .flatMap(match -> workflow(seen.json(match, PLAIN), before, parsed).stream())
+        Map<Workflow.Id, Workflow> byId = new HashMap<>();
+        for (Match match : seen.find(ALL, Content.CONFIG, false)) {
+            JsonNode entry = read(seen.json(match, PLAIN));
+            workflow(entry, before, parsed).ifPresent(one -> byId.put(one.id(), one));
+            library.successor(entry.path("definition").asText())
+                    .map(newer -> Workflow.of(newer, entry))
+                    .ifPresent(one -> byId.putIfAbsent(one.id(), one));
+        }
+        List<Workflow> workflows = byId.values().stream()
                 .sorted(Comparator.comparing(Workflow::name).thenComparing(BY_VERSION.reversed()))
                 .toList();
         return new Known(system.snapshot().revision(), workflows, texts(seen, HOSTS), parsed);
@@ -114,9 +122,10 @@ public final class Definitions {
         }
     }
 
-    private Optional<Workflow> workflow(byte[] text, Map<String, Definition> before, Map<String, Definition> parsed) {
+    private Optional<Workflow> workflow(
+            JsonNode entry, Map<String, Definition> before, Map<String, Definition> parsed) {
         try {
-            JsonNode entry = read(text);
+
             String yaml = entry.path("definition").asText();
             Definition definition = before.get(yaml);
             if (definition == null) {

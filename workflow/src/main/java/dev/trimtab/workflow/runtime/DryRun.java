@@ -1,6 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,14 +19,18 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.Engine;
 import dev.trimtab.workflow.EventFilter;
+import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.State;
+import dev.trimtab.workflow.StateFormat;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class DryRun {
     private static final int EFFECTS_MAX = 1000;
 
+    private static final ObjectMapper STORED = StateFormat.mapper();
+
+    private final String key = "dry-run-" + UUID.randomUUID() + "/0";
     private final WorkflowServices parts;
     private final Workflow workflow;
     private final Engine engine;
@@ -57,7 +65,17 @@ final class DryRun {
             Effect effect = Objects.requireNonNull(state.pending()).effect();
             Instant now = parts.clock().instant();
             try {
-                state = engine.answer(state, answer(effect), now);
+                int planned = transactions.size();
+                int before = planned + assumed.size();
+                Engine.Answer answer = answer(effect);
+                boolean isStored = transactions.size() + assumed.size() > before;
+                if (isStored
+                        && STORED.valueToTree(state).toString().getBytes(StandardCharsets.UTF_8).length
+                                > Instances.BYTES_MAX) {
+                    transactions.subList(planned, transactions.size()).clear();
+                    throw new ProblemException(Problem.standard("runtime", 507, Instances.TOO_LARGE));
+                }
+                state = engine.answer(state, answer, now);
             } catch (FailureException e) {
                 state = engine.refuse(state, Problems.of(e.failure()), now);
             } catch (ProblemException e) {
@@ -74,7 +92,7 @@ final class DryRun {
     private Engine.Answer answer(Effect effect) throws ProblemException {
         return switch (effect) {
             case Effect.Read read -> Engine.Answer.of(Configurations.read(target(read.target()), read));
-            case Effect.Change change -> change(change);
+            case Effect.Change change -> change(change, null);
             case Effect.Call call
             when call.function().equals(ActionStep.FUNCTION) -> {
                 assumed.add("the action " + ActionStep.of(call) + " succeeds without an output");
@@ -109,8 +127,8 @@ final class DryRun {
 
     private Engine.Answer call(Effect.Call call) throws ProblemException {
         Instant now = parts.clock().instant();
-        var invocation =
-                new StepFunction.Invocation("dry-run", call.arguments(), call.memo(), now, now, this::target, true);
+        var invocation = new StepFunction.Invocation(
+                key, call.arguments(), call.memo(), now, now, workflow.principal(), this::target, true);
         return switch (runner.function(call.function()).poll(invocation)) {
             case StepFunction.Done done -> Engine.Answer.of(done.value());
             case StepFunction.Wait wait -> {
@@ -118,8 +136,8 @@ final class DryRun {
                 yield Engine.Answer.of(wait.memo());
             }
             case StepFunction.Commit commit ->
-                Engine.Answer.of(commit.value()
-                        .setAll((ObjectNode) change(commit.change()).value()));
+                Engine.Answer.of(commit.value().setAll((ObjectNode)
+                        change(commit.change(), commit.author()).value()));
         };
     }
 
@@ -139,13 +157,13 @@ final class DryRun {
                         .orElseThrow(() -> dev.trimtab.core.feed.Targets.notFound(target));
     }
 
-    private Engine.Answer change(Effect.Change change) {
+    private Engine.Answer change(Effect.Change change, @Nullable Principal author) {
         if (change.undone() != 0) {
             assumed.add("transaction " + change.undone() + " is undone");
             return planned(change);
         }
         int before = operations.size();
-        operations.addAll(Configurations.operations(change));
+        operations.addAll(parts.operations(change, author));
         Preview next = parts.transactions()
                 .previews()
                 .preview(new Command(workflow.principal(), operations, "", "", Map.of(), true));

@@ -32,11 +32,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One instance, taken as far as it can go now. Used once, by one thread, while nobody else changes the instance. */
 final class InstanceExecutor {
     private static final int COMMENT_MAX = 900;
+
+    /** In the memo of a call: the subject of its transaction, if that is not the workflow. */
+    private static final String AUTHOR = "author";
     /** How long an instance lets others go first. */
     private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -53,6 +57,9 @@ final class InstanceExecutor {
     private State state;
     /** If it begins to wait for an event, it is for one after this transaction: what it has read before may be older. */
     private long known;
+
+    /** The request for approval that it waits for; empty for none. */
+    private String request = "";
 
     InstanceExecutor(
             WorkflowServices parts, Instances instances, Runner runner, Workflow workflow, Instances.Kept kept) {
@@ -176,7 +183,8 @@ final class InstanceExecutor {
         }
         Instances.Encoded encoded = instances.encode(next);
         Optional<String> excess = instances.excess(kept, encoded);
-        if (excess.isPresent()) {
+        if (excess.isPresent() && state.status() != State.Status.COMPENSATED) { // that end keeps its own reason
+
             Problem problem = Problem.standard("runtime", 507, excess.get());
             state = refuse(before.state(), problem);
             encoded = encode(state);
@@ -212,7 +220,7 @@ final class InstanceExecutor {
         try {
             return switch (pending.effect()) {
                 case Effect.Read read -> engine.answer(state, Engine.Answer.of(read(read)), now());
-                case Effect.Change change -> change(pending, change, false);
+                case Effect.Change change -> change(pending, change, false, null);
                 case Effect.Call call when call.function().equals(ActionStep.FUNCTION) -> action(call);
                 case Effect.Call call -> call(pending, call);
                 case Effect.Outcome outcome -> outcome(outcome);
@@ -256,6 +264,7 @@ final class InstanceExecutor {
     }
 
     private @Nullable State awaitDecision(Failure.ApprovalRequired required) {
+        request = required.request();
         runner.watch(kept.instance().id(), () -> parts.changeRequests().apply(required.request()));
         return sleep(now().plus(required.retryAfter()));
     }
@@ -273,7 +282,14 @@ final class InstanceExecutor {
             return answer(state, earlier(pending));
         }
         var invocation = new StepFunction.Invocation(
-                key(pending), call.arguments(), call.memo(), pending.since(), now(), this::visible, false);
+                key(pending),
+                call.arguments(),
+                call.memo(),
+                pending.since(),
+                now(),
+                workflow.principal(),
+                this::visible,
+                false);
         return switch (runner.function(call.function()).poll(invocation)) {
             case StepFunction.Done done ->
                 engine.answer(state, new Engine.Answer(done.value(), State.Result.DONE, 0, done.note()), now());
@@ -284,10 +300,16 @@ final class InstanceExecutor {
             case StepFunction.Commit commit -> {
                 State before = state;
                 try { // the memo of a call that is made is its answer
-                    state = Engine.remember(state, commit.value(), "");
-                    yield change(pending, commit.change(), commit.isUndo());
+                    Principal author = commit.author();
+                    state = Engine.remember(
+                            state,
+                            author == null ? commit.value() : commit.value().put(AUTHOR, author.subject()),
+                            "");
+                    yield change(pending, commit.change(), commit.isUndo(), author);
                 } finally {
-                    state = before;
+                    state = request.isEmpty()
+                            ? before
+                            : Engine.remember(before, call.memo(), "the approval of request " + request);
                 }
             }
         };
@@ -326,7 +348,8 @@ final class InstanceExecutor {
     }
 
     /** The transaction and the state in which it is made are one entry of the log. */
-    private @Nullable State change(State.Pending pending, Effect.Change change, boolean isUndo)
+    private @Nullable State change(
+            State.Pending pending, Effect.Change change, boolean isUndo, @Nullable Principal author)
             throws ProblemException {
         if (pending.made()) {
             return answer(state, earlier(pending));
@@ -335,7 +358,7 @@ final class InstanceExecutor {
         requireRoom(made, answer(state, Long.MAX_VALUE));
         runner.crashes().survived(kept.instance().id());
         try {
-            CommitResult result = parts.transactions().commit(command(pending, change, made, isUndo));
+            CommitResult result = parts.transactions().commit(command(pending, change, made, isUndo, author));
             kept = instances.find(made).orElseThrow();
             // If the transaction was made by an earlier attempt, the instance may be further already.
             return made.isIn(kept.record())
@@ -372,13 +395,18 @@ final class InstanceExecutor {
         }
     }
 
-    private Command command(State.Pending pending, Effect.Change change, Instances.Encoded made, boolean isUndo) {
-        Principal principal = workflow.principal();
+    private Command command(
+            State.Pending pending,
+            Effect.Change change,
+            Instances.Encoded made,
+            boolean isUndo,
+            @Nullable Principal author) {
+        Principal principal = Objects.requireNonNullElse(author, workflow.principal());
         String comment = comment(change.comment());
         Command wanted = change.undone() == 0
                 ? new Command(
                         principal,
-                        Configurations.operations(change),
+                        parts.operations(change, author),
                         comment,
                         "",
                         Configurations.revisions(change.revisions()),
@@ -419,8 +447,12 @@ final class InstanceExecutor {
 
     /** The transaction that a step has made; 0 if it had nothing to do. */
     private long earlier(State.Pending pending) {
+        Principal maker =
+                pending.effect() instanceof Effect.Call call && call.memo().has(AUTHOR)
+                        ? new Principal(call.memo().path(AUTHOR).asText(), Set.of(), "workflow")
+                        : workflow.principal();
         return parts.transactions()
-                .earlier(workflow.principal(), key(pending))
+                .earlier(maker, key(pending))
                 .map(CommitResult::index)
                 .orElse(0L);
     }

@@ -74,7 +74,8 @@ public final class InstanceStarter {
         return instances.find(keyedId(principal, key)).isPresent();
     }
 
-    private static String keyedId(Principal principal, String key) {
+    /** The id of the instance that an idempotency key starts. */
+    public static String keyedId(Principal principal, String key) {
         return Hashing.sha256()
                 .hashString(principal.subject() + "\n" + key, StandardCharsets.UTF_8)
                 .toString()
@@ -83,6 +84,7 @@ public final class InstanceStarter {
 
     private Instance start(String id, Principal principal, String name, @Nullable String version, JsonNode input) {
         Workflow workflow = access.startable(principal, name, version);
+        requireBounded(input);
         var start = new Runner.Start(id, name, workflow.version(), principal.subject(), input);
         Instance instance;
         try {
@@ -101,6 +103,7 @@ public final class InstanceStarter {
     /** A dry run of {@link #start}. */
     public Workflows.Plan plan(Principal principal, String name, @Nullable String version, JsonNode input) {
         Workflow workflow = access.startable(principal, name, version);
+        requireBounded(input);
         try {
             workflow.definition().requireInput(input);
         } catch (ProblemException e) {
@@ -114,5 +117,11 @@ public final class InstanceStarter {
     /** Throws unless {@code principal} may start the newest version of a workflow. */
     public void requireStartable(Principal principal, String name) {
         access.startable(principal, name, null);
+    }
+
+    private static void requireBounded(JsonNode input) {
+        if (input.toString().length() > Instances.BYTES_MAX) {
+            throw new Failure.Malformed(Path.ROOT, "the input is too large: " + Instances.TOO_LARGE).asException();
+        }
     }
 }

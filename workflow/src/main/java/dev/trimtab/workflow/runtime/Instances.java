@@ -44,6 +44,8 @@ public final class Instances {
     private static final String FULL = "instances that run or have failed take at most " + (OPEN_BYTES_MAX >> 20)
             + " MB of one workflow and " + (ALL_OPEN_BYTES_MAX >> 20) + " MB of all; end those that have failed first";
 
+    static final String TOO_LARGE = "the instance would have more than " + BYTES_MAX + " bytes";
+
     private static final String INSTANCES = "workflows/instance/";
 
     private static final int KEY_CHARS_MAX = 300;
@@ -161,7 +163,7 @@ public final class Instances {
 
     private Optional<String> excess(Kept before, Instance next, int bytes) {
         if (bytes > BYTES_MAX) {
-            return Optional.of("the instance would have more than " + BYTES_MAX + " bytes");
+            return Optional.of(TOO_LARGE);
         }
         int more = bytes - before.record().value().length;
         return next.ended() != null || more <= 0 || hasRoom(next.workflow(), more - GROWTH_BYTES_MAX)

@@ -1,6 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.hash.Hashing;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Encodings;
 import dev.trimtab.workflow.Definition;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +23,8 @@ public final class Library {
     private final Map<String, Signature> signatures = new ConcurrentHashMap<>();
     private final Map<String, StepFunction> functions = new ConcurrentHashMap<>();
     private final Map<String, Workflow> byText = new ConcurrentHashMap<>();
+
+    private final Map<String, Definition> successors = new ConcurrentHashMap<>();
 
     public void add(String name, Signature signature, StepFunction function) {
         if (functions.putIfAbsent(name, function) != null) {
@@ -36,15 +40,39 @@ public final class Library {
      * @param file has its entry as {@code value}, like the files of {@code workflow/library}
      */
     public void add(URL file) {
+        JsonNode entry = entry(file);
+        byText.put(entry.path("definition").asText(), Workflow.of(definition(entry), entry));
+    }
+
+    /**
+     * Offers a newer version wherever an unedited copy of a released definition is configured, with that copy's groups and settings.
+     *
+     * @param sha256 of the released text, without the white space around it
+     */
+    public void succeed(String sha256, URL file) {
+        successors.put(sha256, definition(entry(file)));
+    }
+
+    Optional<Definition> successor(String text) {
+        return Optional.ofNullable(successors.get(Hashing.sha256()
+                .hashString(text.strip(), StandardCharsets.UTF_8)
+                .toString()));
+    }
+
+    private static JsonNode entry(URL file) {
         try (InputStream in = file.openStream()) {
-            JsonNode entry = DocumentReader.DEFAULT
+            return DocumentReader.DEFAULT
                     .one(Encodings.decode(in.readAllBytes()))
                     .json()
                     .path("value");
-            String text = entry.path("definition").asText();
-            byText.put(text, Workflow.of(Definition.load(text), entry));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Definition definition(JsonNode entry) {
+        try {
+            return Definition.load(entry.path("definition").asText());
         } catch (FaultyDefinitionException e) {
             throw new IllegalStateException("a built-in workflow has mistakes: " + e.faults(), e);
         }

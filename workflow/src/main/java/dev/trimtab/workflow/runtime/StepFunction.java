@@ -2,6 +2,7 @@ package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.Problem;
@@ -9,6 +10,7 @@ import dev.trimtab.workflow.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A function of workflows that is written in Java. It is polled until it has an answer, and keeps nothing itself. Thread-safe. */
 public interface StepFunction {
@@ -20,6 +22,7 @@ public interface StepFunction {
      * @param key names the step, also after a restart
      * @param memo what the last {@link Wait} had; an empty object at first
      * @param since when the step began
+     * @param principal the workflow, with its groups
      * @param targets as the workflow's groups see them
      * @param isDryRun whether nothing may be done outside the server; the memo of a {@link Wait} is the answer then
      */
@@ -29,8 +32,14 @@ public interface StepFunction {
             JsonNode memo,
             Instant since,
             Instant now,
+            Principal principal,
             Function<String, VisibleTarget> targets,
             boolean isDryRun) {
+
+        /** The id of the instance. */
+        public String instance() {
+            return InstanceExecutor.instanceOf(key);
+        }
 
         /** An argument that must be there. */
         public String text(String name) throws ProblemException {
@@ -63,6 +72,11 @@ public interface StepFunction {
      *
      * @param value the answer, which gets the members that {@code trimtab.set} answers with
      * @param isUndo whether the change takes back what the instance has done
+     * @param author who makes it, with wildcards in its paths; null for the workflow. The function must know that they have asked for it
      */
-    record Commit(Effect.Change change, ObjectNode value, boolean isUndo) implements Result {}
+    record Commit(
+            Effect.Change change,
+            ObjectNode value,
+            boolean isUndo,
+            @Nullable Principal author) implements Result {}
 }

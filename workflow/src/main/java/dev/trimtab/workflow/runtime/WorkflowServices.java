@@ -1,15 +1,21 @@
 package dev.trimtab.workflow.runtime;
 
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.action.ActionService;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.transaction.Expansion;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.Effect;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What workflows need of the server.
@@ -33,5 +39,11 @@ public record WorkflowServices(
 
     dev.trimtab.core.log.Outcomes outcomes() {
         return new dev.trimtab.core.log.Outcomes(store, targets::backends);
+    }
+
+    /** Those of a change; with an author, wildcards stand for the entries that they see. */
+    List<Operation> operations(Effect.Change change, @Nullable Principal author) {
+        List<Operation> written = Configurations.operations(change);
+        return author == null ? written : new Expansion(reads, transactions, author).ofAll(written);
     }
 }

@@ -35,7 +35,7 @@ public final class LifecyclePlugin implements ModelPlugin {
             new YangResources(LifecyclePlugin.class.getClassLoader())
                     .implemented("yang/lifecycle/1.0.0", "trimtab-lifecycle")
                     .imported("yang/lifecycle/1.0.0", "trimtab-constraints")
-                    .imported("yang/extensions/1.0.0", "trimtab-extensions")
+                    .imported("yang/extensions/1.0.0", "trimtab-extensions", "trimtab-waves")
                     .imported("META-INF/yang", "ietf-yang-types@2013-07-15")
                     .sources());
 

@@ -1,6 +1,7 @@
 package dev.trimtab.api.feature;
 
 import dev.trimtab.access.ownership.OwnerSource;
+import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.RestExtension;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -67,6 +68,11 @@ public interface Feature extends RestExtension, AutoCloseable {
 
     /** Work that a restored server resumes. At most one feature has any. */
     default Optional<UnfinishedWork> unfinishedWork() {
+        return Optional.empty();
+    }
+
+    /** At most one feature has templates. */
+    default Optional<TemplateVersions> templateVersions() {
         return Optional.empty();
     }
 

@@ -5,6 +5,7 @@ import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.api.platform.FeaturePorts;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.resume.UnfinishedWork;
@@ -101,6 +102,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
     @Override
     public void beforeRead(TargetId target) {
         all.forEach(feature -> feature.beforeRead(target));
+    }
+
+    @Override
+    public Optional<TemplateVersions> templateVersions() {
+        return atMostOne(Feature::templateVersions);
     }
 
     public Platform platform() {

@@ -23,6 +23,8 @@ public interface FeaturePorts {
 
     UnfinishedWork unfinishedWork();
 
+    Optional<TemplateVersions> templateVersions();
+
     Optional<Predicate<Principal>> reviewers(String author);
 
     void beforeRead(TargetId target);

@@ -112,6 +112,10 @@ public final class RestApi {
         return json;
     }
 
+    public Fingerprints fingerprints() {
+        return fingerprints;
+    }
+
     public Changes changes() {
         return changes;
     }

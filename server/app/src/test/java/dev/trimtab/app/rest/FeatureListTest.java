@@ -49,7 +49,7 @@ class FeatureListTest {
         GitOpsFeature    | git/repository/g   | {'url': 'https://git.invalid/a', 'target': ['probe']} | /api/v1/repositories | git-
         TelemetryFeature | telemetry/scrape/s | {'model': 'probe', 'path': '/things/thing/name'}   | /api/v1/service-discovery | dial-
         AlarmsFeature    | alarms/shelf/s     | {'alarm-type': ['backend-unreachable']}            | /api/v1/alarms       | backend-
-        RolloutsFeature  |                    |                                                    | /api/v1/rollouts     | rollout-
+        RolloutsFeature  | rollouts/policy/p  | {'max-failed': 1}                                  | /api/v1/rollouts     | rollout-
         SimsFeature      |                    |                                                    |                      |
         RocFeature       |                    |                                                    | /targets             |
         """)

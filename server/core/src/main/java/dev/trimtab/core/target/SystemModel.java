@@ -29,7 +29,7 @@ public final class SystemModel {
                         .imported("yang/system/1.0.0", "trimtab-services")
                         .imported("yang/system/1.0.0", "trimtab-telemetry")
                         .imported("yang/adapter/1.0.0", "trimtab-adapter")
-                        .imported("yang/extensions/1.0.0", "trimtab-extensions")
+                        .imported("yang/extensions/1.0.0", "trimtab-extensions", "trimtab-waves")
                         .imported("META-INF/yang", "ietf-inet-types@2013-07-15", "ietf-yang-types@2013-07-15")
                         .sources()));
     }

@@ -77,6 +77,11 @@ public final class Expansion {
         return all;
     }
 
+    /** {@link #of} each of them. */
+    public List<Operation> ofAll(List<Operation> operations) {
+        return operations.stream().flatMap(operation -> of(operation).stream()).toList();
+    }
+
     private List<Path> entries(TargetId target, Path pattern) {
         try {
             return reads.read(principal, Action.READ, target).find(pattern, Content.CONFIG, false).stream()

@@ -7,12 +7,13 @@ import dev.trimtab.model.YangSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The type modules of RFC 6991, {@code trimtab-constraints} and {@code trimtab-service}. They come with the program, for models that import them and do not bring their own. */
+/** The type modules of RFC 6991, {@code trimtab-constraints}, {@code trimtab-service} and {@code trimtab-waves}. They come with the program, for models that import them and do not bring their own. */
 final class IetfTypes {
     private static final List<Bundled> BUNDLED = List.of(
             new Bundled("META-INF/yang", "ietf-inet-types", "@2013-07-15"),
             new Bundled("META-INF/yang", "ietf-yang-types", "@2013-07-15"),
             new Bundled("yang/constraints/1.0.0", ConstraintStatement.MODULE, ""),
+            new Bundled("yang/extensions/1.0.0", "trimtab-waves", ""),
             new Bundled("yang/service/1.0.0", "trimtab-service", ""));
 
     private record Bundled(String folder, String name, String revision) {}

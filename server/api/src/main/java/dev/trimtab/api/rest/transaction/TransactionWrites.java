@@ -50,7 +50,7 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         if (options.comment().isEmpty()) {
             options = options.commented(request.comment());
         }
-        CommitResult result = commit(call.principal(), drafts, request, options);
+        CommitResult result = commit(changes, call.principal(), drafts, request, options);
         ApiChangeDto answer = changes.outcome(
                 call.ctx(), call.principal(), result, options, Changes.locate(call.ctx(), result), options.dryRun());
         if (request.isExpanded() && options.dryRun()) {
@@ -59,6 +59,26 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         List<String> warnings = Stream.concat(request.warnings().stream(), answer.warningsOrEmpty().stream())
                 .toList();
         Changes.send(call.ctx(), answer.withWarnings(nullIfEmpty(warnings)));
+    }
+
+    /** A request, and what a dry run of it has led to. */
+    public record Tried(TransactionRequest request, CommitResult result) {}
+
+    /** Makes a dry run of a body like that of {@link #post}, with the same refusals. */
+    public static Tried tried(Call<?> call, Changes changes) {
+        var request = TransactionRequest.of(
+                call.ctx().bodyAsBytes(),
+                Media.ofBody(call.ctx()).strict(),
+                changes::checkCount,
+                changes.expansion(call.principal()));
+        return new Tried(
+                request,
+                commit(
+                        changes,
+                        call.principal(),
+                        List.of(),
+                        request,
+                        changes.options(call).forDryRun()));
     }
 
     /** The operations of the change set that the request is tried on; none for a request about the present configuration. */
@@ -74,8 +94,12 @@ public record TransactionWrites(Changes changes, ChangeSets sets) {
         return sets.require(principal, id).operations();
     }
 
-    private CommitResult commit(
-            Principal principal, List<Operation> drafts, TransactionRequest request, WriteOptions options) {
+    private static CommitResult commit(
+            Changes changes,
+            Principal principal,
+            List<Operation> drafts,
+            TransactionRequest request,
+            WriteOptions options) {
         List<Operation> operations = new ArrayList<>(drafts);
         operations.addAll(request.all());
         var change = new Changes.Request(principal, operations, request.expected(), options);

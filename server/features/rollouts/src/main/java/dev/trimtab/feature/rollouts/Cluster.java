@@ -3,7 +3,6 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,19 +46,9 @@ public record Cluster(
         return state.path("message").asText(message);
     }
 
-    boolean isAbsent() {
-        return health().equals("unknown");
-    }
-
-    boolean isReady() {
-        return health().equals("ready") && running().equals(wanted);
-    }
-
-    /** Why it cannot be updated now; empty if it can. */
-    Optional<Rollout.Skip> skip() {
-        if (hold != null) {
-            return Optional.of(Rollout.Skip.HELD);
-        }
-        return isAbsent() ? Optional.of(Rollout.Skip.ABSENT) : Optional.empty();
+    Member asMemberOf(String version) {
+        boolean isReady = health().equals("ready") && running().equals(wanted);
+        boolean runsIt = !health().equals("unknown") && running().equals(version);
+        return new Member(name, wanted.equals(version), runsIt, hold, health(), isReady, reason(), observed, this);
     }
 }

@@ -12,7 +12,6 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.plugin.lifecycle.Catalog;
 import dev.trimtab.plugin.lifecycle.LifecyclePlugin;
 import dev.trimtab.workflow.runtime.Configurations;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Collection;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A deployment with its policy and its clusters, read at one revision. Immutable. */
 final class Deployment {
-    private static final long POLL_MILLIS = 200;
-    private static final long POLL_MILLIS_MAX = 10_000;
 
     private final VisibleTarget target;
     private final JsonNode entry;
@@ -154,7 +151,8 @@ final class Deployment {
     }
 
     /** The hold on the whole deployment, in words; null for none. */
-    @Nullable String hold() {
+    @Nullable
+    String hold() {
         return hold;
     }
 
@@ -170,11 +168,6 @@ final class Deployment {
 
     Optional<Cluster> cluster(String name) {
         return Optional.ofNullable(clusters.get(name));
-    }
-
-    /** A poll reads every cluster, so many are polled less often. */
-    Duration pollInterval() {
-        return Duration.ofMillis(Math.min(POLL_MILLIS + 2L * clusters.size(), POLL_MILLIS_MAX));
     }
 
     /** Begins a change that is committed only on top of this revision. */

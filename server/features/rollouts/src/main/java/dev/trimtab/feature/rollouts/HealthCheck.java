@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Measures the clusters of a rollout against the budgets of its policy, once. A cluster that has failed stays failed.
+ * Measures the members of a rollout against the budgets of its policy, once. A member that has failed stays failed.
  *
- * <p>A cluster fails at once if the version cannot be installed, or if it turns unhealthy after it was ready. Anything else may pass, as
+ * <p>A member fails at once if it cannot take the change, or if it turns unhealthy after it was ready. Anything else may pass, as
  * when pods start or the server has just restarted, and has the policy's {@code ready-timeout}.
  */
 final class HealthCheck {
@@ -26,37 +26,36 @@ final class HealthCheck {
     private static final int NAMES_MAX = 5;
 
     private final Policy policy;
+    private final String noun;
     private final Map<String, String> failed;
     private final List<String> absent;
-    private final List<Cluster> pending = new ArrayList<>();
+    private final List<Member> pending = new ArrayList<>();
     private final Instant unsettledSince;
     private final boolean isLate;
 
     /**
      * @param memo as {@link #memo} gave it at the last poll
-     * @param fresh the clusters that have not been ready with the version yet; one of them that is absent is waited for
+     * @param fresh the members that have not been ready with the change yet; one of them that is absent is waited for
      */
-    HealthCheck(Rollout rollout, Deployment deployment, JsonNode memo, Set<String> fresh, Instant now) {
-        policy = deployment.policy();
+    HealthCheck(Rollout rollout, Subject subject, JsonNode memo, Set<String> fresh, Instant now) {
+        policy = subject.policy();
+        noun = subject.noun();
         failed = new TreeMap<>(rollout.failed());
         failed.putAll(failed(memo));
         unsettledSince = memo.has("unsettledSince")
                 ? Instant.parse(memo.path("unsettledSince").asText())
                 : now;
         isLate = !now.isBefore(unsettledSince.plus(policy.readyTimeout()));
-        deployment
-                .clusters(rollout.updated())
-                .filter(cluster -> cluster.wanted().equals(rollout.version())
-                        && !cluster.isReady()
-                        && !failed.containsKey(cluster.name()))
-                .forEach(cluster -> judge(cluster, fresh.contains(cluster.name())));
-        absent = deployment.clusters().stream()
-                .filter(cluster -> cluster.isAbsent() && cluster.hold() == null && !failed.containsKey(cluster.name()))
-                .map(Cluster::name)
+        subject.members(rollout.updated())
+                .filter(member -> member.hasChange() && !member.isReady() && !failed.containsKey(member.name()))
+                .forEach(member -> judge(member, fresh.contains(member.name())));
+        absent = subject.members().stream()
+                .filter(member -> member.isAbsent() && member.hold() == null && !failed.containsKey(member.name()))
+                .map(Member::name)
                 .toList();
     }
 
-    /** The failed clusters in a memo. */
+    /** The failed members in a memo. */
     static Map<String, String> failed(JsonNode memo) {
         return memo.path("failed")
                 .propertyStream()
@@ -64,24 +63,24 @@ final class HealthCheck {
                         Map.Entry::getKey, one -> one.getValue().asText()));
     }
 
-    private void judge(Cluster cluster, boolean isFresh) {
-        String health = cluster.health();
-        if (cluster.isAbsent()) {
+    private void judge(Member member, boolean isFresh) {
+        String health = member.health();
+        if (member.isAbsent()) {
             if (isFresh && !isLate) {
-                pending.add(cluster);
+                pending.add(member);
             }
         } else if (health.equals("failed") || (health.equals("unhealthy") && !isFresh)) {
-            fail(cluster, health);
+            fail(member, health);
         } else if (isLate) {
-            fail(cluster, "not ready after " + policy.readyTimeout().toSeconds() + " s");
+            fail(member, "not ready after " + policy.readyTimeout().toSeconds() + " s");
         } else {
-            pending.add(cluster);
+            pending.add(member);
         }
     }
 
-    private void fail(Cluster cluster, String what) {
-        String reason = cluster.reason().isEmpty() ? what : what + ": " + cluster.reason();
-        failed.put(cluster.name(), failed.size() < REASONS_MAX ? Ascii.truncate(reason, REASON_CHARS_MAX, "...") : "");
+    private void fail(Member member, String what) {
+        String reason = member.reason().isEmpty() ? what : what + ": " + member.reason();
+        failed.put(member.name(), failed.size() < REASONS_MAX ? Ascii.truncate(reason, REASON_CHARS_MAX, "...") : "");
     }
 
     /** Why the rollout must stop; empty while the budgets hold. */
@@ -99,16 +98,21 @@ final class HealthCheck {
                 : Optional.empty();
     }
 
+    /** Whether a member that has the change is still waited for. */
+    boolean isPending() {
+        return !pending.isEmpty();
+    }
+
     private boolean hasTooManyAbsent() {
         return absent.size() > policy.maxAbsent();
     }
 
-    /** Empty if every cluster is ready or within a budget. */
+    /** Empty if every member is ready or within a budget. */
     Optional<String> waitingFor() {
         if (hasTooManyAbsent()) {
             return Optional.of(names(absent) + " to come online (max-absent is " + policy.maxAbsent() + ")");
         }
-        return pending.isEmpty() ? Optional.empty() : Optional.of("the clusters to be ready");
+        return pending.isEmpty() ? Optional.empty() : Optional.of("the " + noun + " to be ready");
     }
 
     /** What the next poll has to know. */
@@ -127,8 +131,8 @@ final class HealthCheck {
         return answer;
     }
 
-    static String names(Collection<String> clusters) {
-        return clusters.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
-                + (clusters.size() > NAMES_MAX ? " and " + (clusters.size() - NAMES_MAX) + " more" : "");
+    static String names(Collection<String> members) {
+        return members.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + (members.size() > NAMES_MAX ? " and " + (members.size() - NAMES_MAX) + " more" : "");
     }
 }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 record OpenRollouts(Rollouts rollouts) implements UnfinishedWork {
     @Override
     public List<UnfinishedWork.Item> list(Principal principal) {
-        return items(
-                rollouts.list(principal, null, null).stream().flatMap(progress -> Resumption.of(progress).stream()));
+        return items(rollouts.list(principal, null, null).stream()
+                .flatMap(progress -> Resumption.of(rollouts.whole(progress)).stream()));
     }
 
     @Override

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** @param entry of {@code /rollout-policy}; a missing node for a deployment without one */
+/** @param entry as the YANG grouping {@code policy} has it; a missing node for none */
 record Policy(JsonNode entry) {
     private static final int READY_TIMEOUT_SECONDS = 600;
     private static final int DAYS_OF_WEEK = 7;
 
-    /** The members of a group, or else a share of all clusters. */
+    /** The members of a group or a selector, or else a share of all. */
     record WaveRule(String name, String group, int percent) {}
 
     List<WaveRule> waves() {
@@ -29,17 +29,21 @@ record Policy(JsonNode entry) {
                         .valueStream()
                         .map(wave -> new WaveRule(
                                 wave.path("name").asText(),
-                                wave.path("group").asText(),
+                                wave.path("group").asText(wave.path("selector").asText()),
                                 wave.path("percent").asInt()))
                         .toList();
     }
 
     Duration readyTimeout() {
-        return Duration.ofSeconds(entry.path("ready-timeout").asLong(READY_TIMEOUT_SECONDS));
+        return seconds("ready-timeout", READY_TIMEOUT_SECONDS);
     }
 
     Duration soakTime() {
-        return Duration.ofSeconds(entry.path("soak-time").asLong());
+        return seconds("soak-time", 0);
+    }
+
+    private Duration seconds(String leaf, int otherwise) {
+        return Duration.ofMillis(Math.round(entry.path(leaf).asDouble(otherwise) * 1000));
     }
 
     int maxFailed() {

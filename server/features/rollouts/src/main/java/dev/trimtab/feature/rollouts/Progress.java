@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A rollout as people see it: its instance, and how its clusters are now. */
+/** A rollout as people see it: its instance, and how its members are now. */
 public final class Progress {
     private final Instance instance;
     private final @Nullable Rollout rollout;
@@ -29,7 +32,7 @@ public final class Progress {
         FAILED,
         COMPLETED,
         ROLLED_BACK,
-        /** Ended by somebody, without going back. */
+        /** Ended without going back: by somebody, or because too many failed to catch up. */
         ABORTED
     }
 
@@ -58,22 +61,47 @@ public final class Progress {
         REPLACED
     }
 
-    /** A cluster in its wave; {@code live} is null if it cannot be read. */
-    public record Member(
+    /** A member in its wave; {@code live} is null unless it is a cluster that can be read. */
+    public record Row(
             String name,
             Standing standing,
             String message,
             @Nullable Cluster live) {}
 
-    public record Wave(String name, WaveStatus status, List<Member> clusters) {}
+    public record Wave(String name, WaveStatus status, List<Row> clusters) {}
 
+    /** Long lists of members are cut. */
     public Progress(Instance instance) {
+        this(instance, UnaryOperator.identity());
+    }
+
+    Progress(Instance instance, UnaryOperator<JsonNode> whole) {
         this.instance = instance;
-        this.rollout = Rollout.of(instance.state().context()).orElse(null);
+        this.rollout = Rollout.of(whole.apply(instance.state().context())).orElse(null);
+        this.memo = whole.apply(memo(instance));
+    }
+
+    static JsonNode memo(Instance instance) {
         State.Pending pending = instance.state().pending();
-        this.memo = pending != null && pending.effect() instanceof Effect.Call call
+        return pending != null && pending.effect() instanceof Effect.Call call
                 ? call.memo()
                 : MissingNode.getInstance();
+    }
+
+    /** Whether an instance is a rollout. One of {@code rolling-change} is from its plan on. */
+    static boolean isRollout(Instance instance) {
+        return instance.workflow().equals(Rollouts.WORKFLOW)
+                || instance.workflow().equals(Rollouts.OF_CHANGES)
+                || instance.state().context().has("wavesStored");
+    }
+
+    boolean isOfBundle() {
+        return instance.workflow().equals(Rollouts.WORKFLOW);
+    }
+
+    /** What is rolled out. */
+    String title() {
+        return (requested("deployment") + " " + requested("version")).strip();
     }
 
     public Instance instance() {
@@ -87,7 +115,11 @@ public final class Progress {
 
     /** A member of the request: target, deployment or version. */
     public String requested(String name) {
-        return instance.state().input().path(name).asText();
+        return (isOfBundle() || rollout == null
+                        ? instance.state().input()
+                        : instance.state().context())
+                .path(name)
+                .asText();
     }
 
     boolean isFinished() {
@@ -106,21 +138,24 @@ public final class Progress {
                 yield isFinished() ? Status.CATCHING_UP : Status.RUNNING;
             }
             case FAILED -> Status.FAILED;
-            case COMPLETED -> Status.COMPLETED;
+            case COMPLETED ->
+                !isOfBundle() && rollout != null && rollout.problem() != null ? Status.ABORTED : Status.COMPLETED;
             case COMPENSATED -> Status.ROLLED_BACK;
             case CANCELLED -> isFinished() ? Status.COMPLETED : Status.ABORTED;
         };
     }
 
-    /** Why it has stopped or goes back. */
+    /** Why it has stopped or goes back, and who was not reached. */
     public Optional<String> message() {
-        return Optional.ofNullable(instance.state().problem())
+        Optional<String> problem = Optional.ofNullable(instance.state().problem())
                 .map(Problem::toString)
                 .or(() -> rollout().map(Rollout::problem));
+        return Stream.concat(problem.stream(), rollout().filter(_ -> !isOfBundle()).map(Rollout::note).stream())
+                .reduce((first, second) -> first + "; " + second);
     }
 
-    /** @param deployment null if it cannot be read */
-    List<Wave> waves(@Nullable Deployment deployment) {
+    /** @param subject null if it cannot be read */
+    List<Wave> waves(@Nullable Subject subject, Predicate<String> isShown) {
         if (rollout == null) {
             return List.of();
         }
@@ -129,15 +164,14 @@ public final class Progress {
         List<Wave> waves = new ArrayList<>();
         for (Rollout.Wave wave : rollout.waves()) {
             WaveStatus status = status(rollout, waves.size() + 1);
-            List<Member> members = new ArrayList<>();
-            for (String name : wave.clusters()) {
-                Cluster live =
-                        deployment == null ? null : deployment.cluster(name).orElse(null);
+            List<Row> members = new ArrayList<>();
+            for (String name : wave.clusters().stream().filter(isShown).toList()) {
+                Member live = subject == null ? null : subject.member(name).orElse(null);
                 String failure = failed.get(name);
                 members.add(
                         failure == null
                                 ? member(name, standing(rollout, status, name, live), live)
-                                : new Member(name, Standing.FAILED, failure, live));
+                                : new Row(name, Standing.FAILED, failure, live == null ? null : live.cluster()));
             }
             waves.add(new Wave(wave.name(), status, members));
         }
@@ -169,14 +203,14 @@ public final class Progress {
                 : WaveStatus.GATE;
     }
 
-    private Standing standing(Rollout rollout, WaveStatus wave, String name, @Nullable Cluster live) {
+    private Standing standing(Rollout rollout, WaveStatus wave, String name, @Nullable Member live) {
         Rollout.Skip skipped = rollout.skipped().get(name);
         if (wave == WaveStatus.PENDING) {
             return live == null
                     ? Standing.PENDING
                     : live.skip().map(Progress::standing).orElse(Standing.PENDING);
         }
-        if (live != null && live.wanted().equals(rollout.version()) && status() != Status.ROLLED_BACK) {
+        if (live != null && live.hasChange() && status() != Status.ROLLED_BACK) {
             return switch (live.health()) {
                 case "unknown" -> Standing.ABSENT;
                 case "ready", "progressing" -> live.isReady() ? Standing.READY : Standing.UPDATING;
@@ -186,6 +220,11 @@ public final class Progress {
         if (skipped != null) {
             return standing(live == null ? skipped : live.skip().orElse(skipped));
         }
+        if (!isOfBundle() && live != null && live.mayRunChange()) {
+            return live.isAbsent()
+                    ? Standing.ABSENT
+                    : live.health().equals("failed") ? Standing.UNHEALTHY : Standing.UPDATING;
+        }
         return instance.state().undoing() ? Standing.ROLLED_BACK : Standing.REPLACED;
     }
 
@@ -193,10 +232,10 @@ public final class Progress {
         return skip == Rollout.Skip.HELD ? Standing.HELD : Standing.ABSENT;
     }
 
-    private static Member member(String name, Standing standing, @Nullable Cluster live) {
+    private static Row member(String name, Standing standing, @Nullable Member live) {
         String message = live == null
                 ? ""
                 : standing == Standing.HELD ? Objects.requireNonNullElse(live.hold(), "") : live.reason();
-        return new Member(name, standing, message, live);
+        return new Row(name, standing, message, live == null ? null : live.cluster());
     }
 }

@@ -10,7 +10,6 @@ import dev.trimtab.model.Path;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Instance;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -46,13 +45,13 @@ public record Resumption(
         }
     }
 
-    /** Empty for a rollout that has ended, goes back or only catches up. */
+    /** Empty for a rollout that has ended, goes back, only catches up, or is of no bundle. */
     public static Optional<Resumption> of(Progress progress) {
         Instance.Pause pause = progress.instance().pause();
         boolean isOpen = !progress.instance().state().undoing()
                 && (progress.status() == Progress.Status.RUNNING || progress.status() == Progress.Status.PAUSED);
         return progress.rollout()
-                .filter(rollout -> isOpen && !rollout.isFinished())
+                .filter(rollout -> isOpen && !rollout.isFinished() && rollout.kind() == null)
                 .map(rollout -> {
                     int healthy = Math.max(
                             rollout.resumed(),
@@ -124,21 +123,6 @@ public record Resumption(
             throw new Failure.FailedPrecondition("the clusters of the healthy waves do not have the version")
                     .asException();
         }
-        return new Rollout(
-                plan.target(),
-                plan.deployment(),
-                plan.version(),
-                plan.from(),
-                plan.downgrade(),
-                plan.sources(),
-                waves,
-                healthyWave,
-                Rollout.Stage.DEPLOYING,
-                Map.of(),
-                skipped,
-                List.of(),
-                previous,
-                null,
-                healthyWave);
+        return plan.at(waves, healthyWave, skipped, previous);
     }
 }

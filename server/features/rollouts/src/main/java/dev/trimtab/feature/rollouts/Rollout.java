@@ -4,15 +4,20 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.StateFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Where a rollout stands: the {@code $context} of its instance. Each function answers with the members that it changes.
  *
+ * @param target {@code system} unless it is of a bundle
+ * @param deployment of a change, its title
  * @param from the deployment's version at the start
  * @param sources the chart versions whose source repositories are checked first
  * @param wave the number of the wave that was started last, from 1; 0 before the first
@@ -22,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param previous the versions that clusters had of their own before their wave
  * @param problem why it stops; null while it goes on
  * @param resumed the waves up to this one were healthy on another server; 0 for a rollout that began here
+ * @param kind null for a bundle's version
+ * @param absent members that did not answer when they got the change, nor since; at the end, all that were not reached
+ * @param note names them at the end; null if there are none
+ * @param transaction that the last step has made; 0 for none
+ * @param transactions those of the steps before it; none for a bundle
+ * @param lastForward the last transaction before it began to go back; 0 until then
  */
 public record Rollout(
         String target,
@@ -38,9 +49,27 @@ public record Rollout(
         List<String> joined,
         Map<String, String> previous,
         @Nullable String problem,
-        int resumed) {
+        int resumed,
+        @Nullable Kind kind,
+        List<String> absent,
+        @Nullable String note,
+        long transaction,
+        List<Long> transactions,
+        long lastForward) {
     static final ObjectMapper JSON = StateFormat.mapper();
 
+    public Rollout { // an instance of release 0.4.0 has neither
+        absent = Objects.requireNonNullElse(absent, List.of());
+        transactions = Objects.requireNonNullElse(transactions, List.of());
+    }
+
+    /** What is rolled out, if it is no bundle. */
+    public enum Kind {
+        CHANGE,
+        TEMPLATE
+    }
+
+    /** @param clusters the names of its members, whatever they are */
     public record Wave(String name, List<String> clusters) {}
 
     public record Source(String chart, String version) {}
@@ -61,6 +90,81 @@ public record Rollout(
     public enum Skip {
         HELD,
         ABSENT
+    }
+
+    static Rollout ofVersion(
+            String target, Deployment deployment, String version, boolean downgrade, List<Source> sources) {
+        return begin(null, target, deployment.name(), version, deployment.version(), downgrade, sources);
+    }
+
+    static Rollout ofOrder(Order order) {
+        return begin(order.kind(), TargetId.SYSTEM.value(), order.title(), "", "", false, List.of());
+    }
+
+    private static Rollout begin(
+            @Nullable Kind kind,
+            String target,
+            String name,
+            String version,
+            String from,
+            boolean downgrade,
+            List<Source> sources) {
+        return new Rollout(
+                target,
+                name,
+                version,
+                from,
+                downgrade,
+                sources,
+                List.of(),
+                0,
+                Stage.DEPLOYING,
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                null,
+                0,
+                kind,
+                List.of(),
+                null,
+                0,
+                List.of(),
+                0);
+    }
+
+    /** With its waves, of which the first {@code healthy} are done. */
+    Rollout at(List<Wave> all, int healthy, Map<String, Skip> left, Map<String, String> earlier) {
+        return new Rollout(
+                target,
+                deployment,
+                version,
+                from,
+                downgrade,
+                sources,
+                all,
+                healthy,
+                stage,
+                failed,
+                left,
+                joined,
+                earlier,
+                null,
+                healthy,
+                kind,
+                absent,
+                null,
+                0,
+                transactions,
+                0);
+    }
+
+    /** All its transactions, the oldest first. */
+    List<Long> made() {
+        return Stream.concat(transactions.stream(), Stream.of(transaction))
+                .filter(index -> index > 0)
+                .distinct()
+                .toList();
     }
 
     /** Empty until the instance has made its plan. */

@@ -52,12 +52,23 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
         Map<String, Instance> newest = new HashMap<>();
         workflows
                 .everyInstance()
-                .filter(instance -> instance.workflow().equals(Rollouts.WORKFLOW))
+                .filter(Progress::isRollout)
                 .forEach(instance -> newest.merge(
-                        instance.key(), instance, BinaryOperator.maxBy(Comparator.comparing(Instance::started))));
+                        key(new Progress(instance)),
+                        instance,
+                        BinaryOperator.maxBy(Comparator.comparing(Instance::started))));
         newest.values().stream()
                 .flatMap(instance -> finding(new Progress(instance)).stream())
                 .forEach(findings::raise);
+    }
+
+    /** Only the newest of those with one key counts. Changes with one title may run at the same time. */
+    private static String key(Progress progress) {
+        Instance instance = progress.instance();
+        if (progress.isOfBundle()) {
+            return instance.key();
+        }
+        return instance.ended() == null ? instance.id() : progress.title();
     }
 
     private Optional<Finding> finding(Progress progress) {
@@ -87,16 +98,16 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
             return Optional.empty();
         }
         return Optional.of(call.waitingFor().isEmpty() ? call.function() : call.waitingFor())
-                .filter(what -> Stream.of("the soak time", "the next window", "the end of a hold")
+                .filter(what -> Stream.of("the soak time", "the next window", "the end of a hold", "the approval")
                         .noneMatch(what::startsWith));
     }
 
-    /** The alarm is the deployment's, so that its people see it. It is the rollout's own if the request names no target. */
+    /** The alarm is the deployment's, so that its people see it. It is the rollout's own if there is no deployment. */
     private static Finding finding(Progress progress, AlarmType type, Severity severity, String what) {
         String id = progress.instance().id();
-        String text =
-                "The rollout of " + progress.requested("deployment") + " " + progress.requested("version") + " " + what;
+        String text = "The rollout of " + progress.title() + " " + what;
         return progress.rollout()
+                .filter(_ -> progress.isOfBundle())
                 .map(rollout -> new Finding(
                                 type.at(Resource.of(
                                         new TargetId(rollout.target()),

@@ -4,12 +4,17 @@ import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.word;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.RequestAudit;
+import dev.trimtab.api.rest.transaction.TransactionWrites;
 import dev.trimtab.api.rest.workflow.WorkflowJson;
 import dev.trimtab.api.rest.workflow.WorkflowResource;
 import dev.trimtab.contract.rollouts.NewRolloutDto;
+import dev.trimtab.contract.rollouts.NewTemplateRolloutDto;
 import dev.trimtab.contract.rollouts.RolloutAbortDto;
 import dev.trimtab.contract.rollouts.RolloutClusterDto;
 import dev.trimtab.contract.rollouts.RolloutDto;
@@ -19,10 +24,14 @@ import dev.trimtab.contract.rollouts.RolloutWaveDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.workflows.ReasonDto;
 import dev.trimtab.workflow.runtime.Instance;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /api/v1/rollouts}. */
-public record RolloutResource(Rollouts rollouts) {
+record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
     private static final int LIMIT_MAX = 1000;
 
     /** The newest first, without their waves. */
@@ -38,9 +47,48 @@ public record RolloutResource(Rollouts rollouts) {
     public RolloutDto start(Call<NewRolloutDto> call) {
         NewRolloutDto body = call.body();
         var request = new Rollouts.Request(body.target(), body.deployment(), body.version(), body.downgradeOr(false));
+        return started(call, rollouts.start(call.principal(), request, key(call)));
+    }
+
+    public RolloutDto startChange(Call<?> call) {
+        return start(call, () -> {
+            TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
+            JsonNode operations = Json.read(call.ctx().bodyAsBytes()).path("operations");
+            return orders.ofChange(
+                    call.principal(),
+                    operations,
+                    tried,
+                    call.query().text("policy", ""),
+                    call.query().text("comment", tried.request().comment()));
+        });
+    }
+
+    public RolloutDto startTemplate(Call<NewTemplateRolloutDto> call) {
+        var template = new Order.Template(call.body().service(), call.body().template());
+        return start(
+                call,
+                () -> orders.ofTemplate(
+                        call.principal(),
+                        template,
+                        call.query().text("policy", ""),
+                        call.query().text("comment", "")));
+    }
+
+    private RolloutDto start(Call<?> call, Supplier<Order> ordering) {
+        String request = api.fingerprints()
+                .keyed()
+                .hashString(call.query().text("policy", "") + " " + call.ctx().body(), StandardCharsets.UTF_8)
+                .toString();
+        return started(call, rollouts.start(call.principal(), key(call), request, ordering));
+    }
+
+    private static @Nullable String key(Call<?> call) {
         String key = call.ctx().header("Idempotency-Key");
-        Progress started = rollouts.start(call.principal(), request, key == null ? null : nullIfEmpty(key))
-                .orElseThrow(WorkflowResource::keyReused);
+        return key == null ? null : nullIfEmpty(key);
+    }
+
+    private RolloutDto started(Call<?> call, Optional<Progress> found) {
+        Progress started = found.orElseThrow(WorkflowResource::keyReused);
         RequestAudit.note(call.ctx(), "instance " + started.instance().id());
         call.ctx()
                 .header(
@@ -85,7 +133,10 @@ public record RolloutResource(Rollouts rollouts) {
                         progress.rollout().map(Rollout::wave).orElse(0),
                         progress.rollout().map(one -> one.waves().size()).orElse(0))
                 .withEnded(instance.ended())
-                .withFromVersion(progress.rollout().map(Rollout::from).orElse(null))
+                .withTitle(progress.title())
+                .withKind(progress.isOfBundle() ? "bundle" : instance.key().isEmpty() ? "change" : "template")
+                .withFromVersion(
+                        nullIfEmpty(progress.rollout().map(Rollout::from).orElse("")))
                 .withMessage(progress.message().orElse(null))
                 .withWaiting(WorkflowJson.waiting(instance))
                 .withPause(pause == null ? null : new RolloutPauseDto(pause.by(), pause.reason(), pause.since()));
@@ -95,7 +146,7 @@ public record RolloutResource(Rollouts rollouts) {
         return new RolloutWaveDto(wave.name(), word(wave.status()), each(wave.clusters(), RolloutResource::cluster));
     }
 
-    private static RolloutClusterDto cluster(Progress.Member member) {
+    private static RolloutClusterDto cluster(Progress.Row member) {
         var cluster = new RolloutClusterDto(member.name(), word(member.standing()))
                 .withMessage(nullIfEmpty(member.message()));
         Cluster live = member.live();

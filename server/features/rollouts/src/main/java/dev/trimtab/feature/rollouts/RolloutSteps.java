@@ -3,8 +3,6 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.access.ownership.Ownership;
-import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.Signature;
@@ -24,54 +22,51 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The functions {@code rollout.*}, for one poll. {@code workflow/library/rollout.yaml} puts them in order. */
+/** The functions {@code rollout.*}, for one poll. The workflows {@code rollout}, {@code change-rollout} and {@code rolling-change} put them in order. */
 public final class RolloutSteps {
     private final Invocation call;
     private final Rollout rollout;
-    private final Deployment deployment;
+    private final Subject subject;
+    private final JsonNode memo;
 
-    private RolloutSteps(Invocation call) throws ProblemException {
+    private interface Step {
+        Result of(RolloutSteps steps) throws ProblemException;
+    }
+
+    private RolloutSteps(Invocation call, Subjects subjects) throws ProblemException {
         this.call = call;
-        rollout = Rollout.of(call.arguments().path("rollout"))
+        rollout = Rollout.of(subjects.lists.whole(call.arguments().path("rollout")))
                 .orElseThrow(() -> problem("'rollout' is not what rollout.plan gives"));
-        deployment = new Deployment(call.targets().apply(rollout.target()), rollout.deployment(), call.now());
+        memo = subjects.lists.whole(call.memo());
+        subject = subjects.of(call.instance(), rollout, call.targets());
     }
 
-    static void addTo(Library library, Ownership ownership) {
+    static void addTo(Library library, Subjects subjects) {
+        Function<Step, StepFunction> polled = step -> call -> {
+            var steps = new RolloutSteps(call, subjects);
+            Result result = step.of(steps);
+            JsonNode kept = switch (result) {
+                case Done done -> done.value();
+                case StepFunction.Wait wait -> wait.memo();
+                case StepFunction.Commit commit -> commit.value();
+            };
+            subjects.lists.shorten((ObjectNode) kept, steps.rollout, call.isDryRun());
+            return result;
+        };
         Signature ofRollout = Signature.of("rollout");
-        library.add("rollout.plan", Signature.of("request"), call -> plan(call, ownership));
-        library.add("rollout.start-wave", Signature.of("rollout", "wave"), call -> new RolloutSteps(call).startWave());
-        library.add("rollout.soak", ofRollout, call -> new RolloutSteps(call).soak());
-        library.add("rollout.finish", ofRollout, call -> new RolloutSteps(call).finish());
-        library.add("rollout.catch-up", Signature.of("rollout", "within"), call -> new RolloutSteps(call).catchUp());
-        library.add("rollout.go-back", ofRollout, call -> new RolloutSteps(call).goBack());
-        library.add("rollout.await-back", ofRollout, call -> new RolloutSteps(call).awaitBack());
-    }
-
-    private static Result plan(Invocation call, Ownership ownership) {
-        JsonNode request = call.arguments().path("request");
-        String target = request.path("target").asText();
-        var deployment = new Deployment(
-                call.targets().apply(target), request.path("deployment").asText(), call.now());
-        Rollout plan = Planner.plan(
-                ownership,
-                target,
-                deployment,
-                request.path("version").asText(),
-                request.path("downgrade").asBoolean());
-        if (request.has("resume")) {
-            plan = resumption(request.path("resume")).continuing(plan, deployment);
-        }
-        return new Done(Rollout.JSON.valueToTree(plan), "");
-    }
-
-    private static Resumption resumption(JsonNode json) {
-        try {
-            return Rollout.JSON.convertValue(json, Resumption.class);
-        } catch (IllegalArgumentException _) {
-            throw new Failure.FailedPrecondition("'resume' is not the progress of a rollout").asException();
-        }
+        library.add("rollout.start-wave", Signature.of("rollout", "wave"), polled.apply(RolloutSteps::startWave));
+        library.add("rollout.soak", ofRollout, polled.apply(RolloutSteps::soak));
+        library.add("rollout.finish", ofRollout, polled.apply(RolloutSteps::finish));
+        library.add("rollout.catch-up", Signature.of("rollout", "within"), polled.apply(RolloutSteps::catchUp));
+        library.add("rollout.settle", ofRollout, polled.apply(RolloutSteps::settle));
+        library.add(
+                "rollout.go-back",
+                new Signature(List.of("rollout"), List.of("transaction")),
+                polled.apply(RolloutSteps::goBack));
+        library.add("rollout.await-back", ofRollout, polled.apply(RolloutSteps::awaitBack));
     }
 
     /** Of the waves that were healthy on another server, only the last is waited for again, with all their clusters and its gate. */
@@ -85,7 +80,7 @@ public final class RolloutSteps {
                 "the wave was healthy before the recovery");
     }
 
-    /** Gives the version to the wave's clusters, and to those skipped earlier that can take it by now. */
+    /** Gives the change to the wave's members, and to those skipped earlier that can take it by now. */
     private Result startWave() {
         int wave = call.arguments().path("wave").asInt();
         if (wave >= 1 && wave <= rollout.resumed()) {
@@ -95,41 +90,41 @@ public final class RolloutSteps {
         return blocked(check)
                 .or(() -> alarmAtStart().map(reason -> await(check.memo(), reason)))
                 .or(() -> closedWindow().map(reason -> await(check.memo(), reason)))
-                .orElseGet(() -> {
-                    Set<String> due = new LinkedHashSet<>(rollout.clusters(wave));
-                    rollout.updated().forEach(due::remove);
-                    Map<String, Rollout.Skip> skipped = new TreeMap<>();
-                    Map<String, String> previous = new TreeMap<>(rollout.previous());
-                    List<String> started = new ArrayList<>();
-                    VersionChange change = deployment.change();
-                    for (Cluster cluster : deployment.clusters(due).toList()) {
-                        boolean hasVersion = cluster.wanted().equals(rollout.version());
-                        if (!hasVersion && cluster.skip().isPresent()) {
-                            skipped.put(cluster.name(), cluster.skip().get());
-                            continue;
-                        }
-                        if (cluster.own().has("version")) {
-                            previous.put(cluster.name(), cluster.wanted());
-                        }
-                        if (!hasVersion) {
-                            change.pin(cluster, rollout.version(), rollout.downgrade());
-                        }
-                        started.add(cluster.name());
-                    }
-                    ObjectNode answer = answer(check.answer(), Rollout.Stage.DEPLOYING, skipped)
-                            .put("wave", wave);
-                    answer.set("previous", Rollout.JSON.valueToTree(previous));
-                    answer.set(
-                            "joined",
-                            Rollout.JSON.valueToTree(started.stream()
-                                    .filter(rollout.skipped()::containsKey)
-                                    .toList()));
-                    return change.commit(
-                            "Wave " + wave + " of " + rollout.waves().size() + ": " + title() + " on "
-                                    + HealthCheck.names(started),
-                            answer,
-                            false);
-                });
+                .orElseGet(() -> start(wave, check.answer()));
+    }
+
+    private Result start(int wave, ObjectNode answer) {
+        Set<String> due = new LinkedHashSet<>(rollout.clusters(wave));
+        rollout.updated().forEach(due::remove);
+        Map<String, Rollout.Skip> skipped = new TreeMap<>();
+        List<Member> started = new ArrayList<>();
+        subject.members(due)
+                .forEach(member -> subject.skip(member)
+                        .filter(_ -> !member.hasChange())
+                        .ifPresentOrElse(skip -> skipped.put(member.name(), skip), () -> started.add(member)));
+        List<String> names = names(started.stream());
+        answer(answer, Rollout.Stage.DEPLOYING, skipped).put("wave", wave);
+        answer.set(
+                "joined",
+                Rollout.JSON.valueToTree(
+                        names.stream().filter(rollout.skipped()::containsKey).toList()));
+        answer.set(
+                "absent",
+                Rollout.JSON.valueToTree(names(Stream.concat(
+                                subject.members(rollout.absent()),
+                                started.stream().filter(member -> !member.hasChange()))
+                        .filter(Member::isAbsent))));
+        return subject.start(
+                started, "Wave " + wave + " of " + rollout.waves().size() + ": " + subject.title() + on(names), answer);
+    }
+
+    /** The readers of each target see the comment, and may not know the other targets. */
+    private String on(List<String> names) {
+        return rollout.kind() == null ? " on " + HealthCheck.names(names) : "";
+    }
+
+    private static List<String> names(Stream<Member> members) {
+        return members.map(Member::name).toList();
     }
 
     /** Waits until the wave is ready and has stayed so for the soak time. Answers with the gate. */
@@ -146,14 +141,14 @@ public final class RolloutSteps {
         if (check.problem().isPresent()) {
             return new Done(check.answer(), "");
         }
-        ObjectNode memo = check.memo();
+        ObjectNode next = check.memo();
         if (check.waitingFor().isPresent()) { // the soak time begins again afterwards
             return await(
-                    wasReady ? memo.put("wasReady", true) : memo,
+                    wasReady ? next.put("wasReady", true) : next,
                     check.waitingFor().get());
         }
         boolean isSoaking = call.memo().has("soakEnds");
-        Duration soakTime = deployment.policy().soakTime();
+        Duration soakTime = subject.policy().soakTime();
         Instant end = isSoaking
                 ? Instant.parse(call.memo().path("soakEnds").asText())
                 : call.now().plus(soakTime);
@@ -161,23 +156,23 @@ public final class RolloutSteps {
         if (gate.closed().isPresent()) {
             return atClosedGate(gate, isSoaking, check);
         }
-        memo.put("wasReady", true).put("soakEnds", end.toString());
+        next.put("wasReady", true).put("soakEnds", end.toString());
         if (call.now().isBefore(end)) {
-            return await(memo, "the soak time, until " + end.truncatedTo(ChronoUnit.SECONDS));
+            return await(next, "the soak time, until " + end.truncatedTo(ChronoUnit.SECONDS));
         }
-        List<String> stale = deployment.policy().soakTime().isZero() ? List.of() : notObservedSince(end);
+        List<String> stale = subject.policy().soakTime().isZero() ? List.of() : notObservedSince(end);
         return stale.isEmpty()
                 ? new Done(gate(check.answer()), "")
-                : await(memo, HealthCheck.names(stale) + " to be observed after the soak time");
+                : await(next, HealthCheck.names(stale) + " to be observed after the soak time");
     }
 
-    /** What is against the gate stops a soak. Before it begins, or while something is not known, the gate has the time that clusters have. */
+    /** What is against the gate stops a soak. Before it begins, or while something is not known, the gate has the time that members have. */
     private Result atClosedGate(SoakGate gate, boolean isSoaking, HealthCheck check) {
         String reason = gate.closed().orElseThrow();
         Instant since =
                 Instant.parse(call.memo().path("closedSince").asText(call.now().toString()));
         if ((isSoaking && gate.broken().isPresent())
-                || !call.now().isBefore(since.plus(deployment.policy().readyTimeout()))) {
+                || !call.now().isBefore(since.plus(subject.policy().readyTimeout()))) {
             return new Done(check.answer().put("problem", "the gate is closed: " + reason), "");
         }
         return await(check.memo().put("wasReady", true).put("closedSince", since.toString()), "the gate: " + reason);
@@ -190,123 +185,140 @@ public final class RolloutSteps {
     }
 
     private SoakGate soakGate() {
-        return new SoakGate(call, rollout.target(), deployment.policy());
+        return new SoakGate(call, subject.ownTargets(), subject.policy());
     }
 
-    /** The clusters of the wave that count as ready only by an earlier observation. */
+    /** The members of the wave that count as ready only by an earlier observation. */
     private List<String> notObservedSince(Instant time) {
-        return deployment
-                .clusters(fresh())
-                .filter(cluster ->
-                        cluster.isReady() && cluster.observed().isBefore(time.truncatedTo(ChronoUnit.SECONDS)))
-                .map(Cluster::name)
+        return subject.members(fresh())
+                .filter(member -> member.isReady() && member.observed().isBefore(time.truncatedTo(ChronoUnit.SECONDS)))
+                .map(Member::name)
                 .sorted()
                 .toList();
     }
 
-    /** The clusters that the present wave has updated. */
+    /** The members that the present wave has updated. */
     private Set<String> fresh() {
         Set<String> fresh = new HashSet<>(rollout.clusters(rollout.wave()));
         rollout.clusters(rollout.wave() - 1).forEach(fresh::remove);
         fresh.addAll(rollout.joined());
+        subject.members(rollout.absent()).filter(Member::isAbsent).forEach(member -> fresh.remove(member.name()));
         return fresh;
     }
 
     private ObjectNode gate(ObjectNode answer) {
         return answer(answer, Rollout.Stage.GATE, rollout.skipped())
-                .set("gate", deployment.policy().gate());
+                .set("gate", subject.policy().gate());
     }
 
-    /** Gives the deployment the version. Clusters that do not have it yet keep theirs, so no cluster changes. */
     private Result finish() {
         HealthCheck check = check(Set.of());
         return blocked(check).orElseGet(() -> {
-            Set<String> updated = Set.copyOf(rollout.updated());
-            Map<String, Rollout.Skip> skipped = new TreeMap<>();
-            VersionChange change = deployment.change();
-            change.setDeployment(rollout.version(), rollout.downgrade());
-            for (Cluster cluster : deployment.clusters()) {
-                if (cluster.wanted().equals(rollout.version())) {
-                    change.unpin(cluster);
-                } else if (!updated.contains(cluster.name()) || !cluster.own().has("version")) {
-                    change.pin(cluster, cluster.wanted(), false);
-                    skipped.put(cluster.name(), cluster.skip().orElse(Rollout.Skip.ABSENT));
-                }
-            }
-            return change.commit("Rollout finished: " + title(), catchingUp(check.answer(), skipped), false);
+            Map<String, Rollout.Skip> left = new TreeMap<>(subject.left());
+            return subject.finish(
+                    "Rollout finished: " + subject.title(),
+                    notReached(catchingUp(check.answer(), left), unconfirmed(left.keySet())));
         });
     }
 
-    /** Waits until a skipped cluster can be updated. */
+    /** The members that were left, and those that have the change and do not answer. */
+    private List<String> unconfirmed(Set<String> left) {
+        return names(subject.members().stream()
+                .filter(member -> left.contains(member.name()) || (member.hasChange() && member.isAbsent())));
+    }
+
+    private static ObjectNode notReached(ObjectNode answer, List<String> members) {
+        return answer.put("note", members.isEmpty() ? null : "not reached: " + HealthCheck.names(members))
+                .set("absent", Rollout.JSON.valueToTree(members));
+    }
+
+    /** Waits until a skipped member can be updated. */
     private Result catchUp() {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        if (call.isDryRun() || call.isLate() || !deployment.version().equals(rollout.version())) {
+        if (call.isDryRun() || call.isLate() || subject.isSuperseded()) {
             return new Done(
-                    answer(answer, Rollout.Stage.DONE, rollout.skipped()), "the skipped clusters keep their versions");
+                    answer(answer, Rollout.Stage.DONE, rollout.skipped()),
+                    "the skipped " + subject.noun() + " stay as they are");
         }
-        Optional<String> closed =
-                Optional.ofNullable(deployment.hold()).map(RolloutSteps::endOf).or(this::closedWindow);
+        Optional<String> closed = subject.hold().map(RolloutSteps::endOf).or(this::closedWindow);
         Map<String, Rollout.Skip> skipped = new TreeMap<>();
-        List<String> started = new ArrayList<>();
-        VersionChange change = deployment.change();
-        for (Cluster cluster : deployment
-                .clusters(rollout.skipped().keySet())
-                .filter(one -> !one.wanted().equals(rollout.version()))
+        List<Member> started = new ArrayList<>();
+        for (Member member : subject.members(rollout.skipped().keySet())
+                .filter(one -> !one.hasChange())
                 .toList()) {
-            if (closed.isEmpty() && cluster.skip().isEmpty()) {
-                change.unpin(cluster);
-                started.add(cluster.name());
+            if (closed.isEmpty() && member.skip().isEmpty()) {
+                started.add(member);
             } else {
-                skipped.put(cluster.name(), cluster.skip().orElse(Rollout.Skip.ABSENT));
+                skipped.put(member.name(), member.skip().orElse(Rollout.Skip.ABSENT));
             }
         }
-        return skipped.size() == rollout.skipped().size()
-                ? await(answer, closed.orElse(HealthCheck.names(skipped.keySet()) + " to catch up"))
-                : change.commit(
-                        "Catching up: " + title() + " on " + HealthCheck.names(started),
-                        catchingUp(answer, skipped),
-                        false);
+        if (skipped.size() == rollout.skipped().size()) {
+            return await(answer, closed.orElse(HealthCheck.names(skipped.keySet()) + " to catch up"));
+        }
+        List<String> names = names(started.stream());
+        notReached(catchingUp(answer, skipped), unconfirmed(skipped.keySet()))
+                .set("joined", Rollout.JSON.valueToTree(names));
+        return subject.catchUp(started, "Catching up: " + subject.title() + on(names), answer);
     }
 
-    /** One transaction for all waves. A cluster that somebody has given another version since is left alone. */
+    /** Waits for the answers of the members that have caught up. */
+    private Result settle() {
+        HealthCheck check = check(Set.copyOf(rollout.joined()));
+        return check.isPending() && check.problem().isEmpty() && !call.isDryRun()
+                ? await(check.memo(), "the " + subject.noun() + " that catch up to be ready")
+                : new Done(
+                        notReached(check.answer(), unconfirmed(rollout.skipped().keySet())), "");
+    }
+
     private Result goBack() throws ProblemException {
         if (rollout.isFinished()) {
-            throw problem(
-                    "the rollout has finished; to go back, start a rollout of " + rollout.from() + " as a downgrade");
+            throw problem("the rollout has finished; to go back, "
+                    + (rollout.kind() == null
+                            ? "start a rollout of " + rollout.from() + " as a downgrade"
+                            : "roll out what was there before"));
         }
-        VersionChange change = deployment.change();
-        for (Cluster cluster : deployment.clusters(rollout.updated()).toList()) {
-            String previous = rollout.previous().get(cluster.name());
-            if (cluster.own().path("version").asText().equals(rollout.version())
-                    && !rollout.version().equals(previous)) {
-                change.unpin(cluster);
-                if (previous != null) {
-                    change.pin(cluster, previous, false);
-                }
-            }
-        }
-        return change.commit("Going back from " + title(), JsonNodeFactory.instance.objectNode(), true);
+        return subject.goBack(
+                call.arguments().path("transaction").asLong(),
+                "Going back from " + subject.title(),
+                JsonNodeFactory.instance.objectNode());
     }
 
-    private Result awaitBack() {
-        List<String> late = deployment
-                .clusters(rollout.updated())
-                .filter(cluster -> !cluster.isReady() && !cluster.isAbsent())
-                .map(Cluster::name)
-                .toList();
-        ObjectNode nothing = JsonNodeFactory.instance.objectNode();
-        if (!late.isEmpty()
-                && call.now().isBefore(call.since().plus(deployment.policy().readyTimeout()))) {
-            return await(nothing, "the clusters to be ready with their earlier versions");
+    /** It has not gone back while a member that answers may still have the change. One that has only just ceased to answer is waited for. */
+    private Result awaitBack() throws ProblemException {
+        if (call.isDryRun()) {
+            return new Done(JsonNodeFactory.instance.objectNode(), "");
         }
-        return new Done(nothing, late.isEmpty() ? "" : "not ready after going back: " + HealthCheck.names(late));
+        List<Member> updated = subject.members(rollout.updated()).toList();
+        List<String> late = names(updated.stream().filter(member -> !member.isReady() && !member.isAbsent()));
+        List<String> away = names(updated.stream().filter(member -> member.isAbsent() && member.mayRunChange()));
+        if ((!late.isEmpty() || !Set.copyOf(rollout.absent()).containsAll(away))
+                && call.now().isBefore(call.since().plus(subject.policy().readyTimeout()))) {
+            return await(
+                    JsonNodeFactory.instance.objectNode(), "the " + subject.noun() + " to be ready without the change");
+        }
+        List<String> keeping = names(updated.stream()
+                .filter(member -> !member.isAbsent()
+                        && member.mayRunChange()
+                        && (rollout.kind() != null || !member.hasChange())));
+        if (!keeping.isEmpty()) {
+            throw new ProblemException(Problem.standard(
+                    "communication",
+                    502,
+                    "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
+        }
+        ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode(), away);
+        return new Done(
+                answer,
+                late.isEmpty()
+                        ? answer.path("note").asText("")
+                        : "not ready after going back: " + HealthCheck.names(late));
     }
 
     private HealthCheck check(Set<String> fresh) {
-        return new HealthCheck(rollout, deployment, call.memo(), fresh, call.now());
+        return new HealthCheck(rollout, subject, memo, fresh, call.now());
     }
 
-    /** The result if the clusters so far, or a hold, keep the rollout from going on. */
+    /** The result if the members so far, or a hold, keep the rollout from going on. */
     private Optional<Result> blocked(HealthCheck check) {
         if (call.isDryRun()) {
             return Optional.empty();
@@ -315,7 +327,7 @@ public final class RolloutSteps {
             return Optional.of(new Done(check.answer(), ""));
         }
         return check.waitingFor()
-                .or(() -> Optional.ofNullable(deployment.hold()).map(RolloutSteps::endOf))
+                .or(() -> subject.hold().map(RolloutSteps::endOf))
                 .map(reason -> await(check.memo(), reason));
     }
 
@@ -324,15 +336,14 @@ public final class RolloutSteps {
     }
 
     private Optional<String> closedWindow() {
-        return deployment
-                .policy()
+        return subject.policy()
                 .closedUntil(call.now())
                 .filter(_ -> !call.isDryRun())
                 .map(opening -> "the next window, at " + opening);
     }
 
-    private Result await(ObjectNode memo, String reason) {
-        return new StepFunction.Wait(memo, reason, deployment.pollInterval());
+    private Result await(ObjectNode next, String reason) {
+        return new StepFunction.Wait(next, reason, subject.pollInterval());
     }
 
     private static ObjectNode catchingUp(ObjectNode answer, Map<String, Rollout.Skip> skipped) {
@@ -342,10 +353,6 @@ public final class RolloutSteps {
     private static ObjectNode answer(ObjectNode answer, Rollout.Stage stage, Map<String, Rollout.Skip> skipped) {
         answer.set("stage", Rollout.JSON.valueToTree(stage));
         return answer.set("skipped", Rollout.JSON.valueToTree(skipped));
-    }
-
-    private String title() {
-        return rollout.deployment() + " " + rollout.version();
     }
 
     private static ProblemException problem(String reason) {

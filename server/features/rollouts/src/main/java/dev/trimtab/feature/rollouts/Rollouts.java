@@ -3,46 +3,52 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Instance;
+import dev.trimtab.workflow.runtime.InstanceStarter;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Rollouts for people. Each is an instance of the workflow {@code rollout}, and has its rights. Thread-safe. */
+/** Rollouts for people. Each is an instance of a workflow, and has its rights. Thread-safe. */
 public final class Rollouts {
     public static final String WORKFLOW = "rollout";
+    static final String OF_CHANGES = "change-rollout";
 
     private final Workflows workflows;
     private final ReadService reads;
     private final TransactionService transactions;
     private final Ownership ownership;
     private final InstantSource clock;
+    private final Subjects subjects;
 
     /** What to roll out; {@code downgrade} says that a lower version is meant. */
     public record Request(String target, String deployment, String version, boolean downgrade) {}
 
-    public Rollouts(
-            Workflows workflows,
-            ReadService reads,
-            TransactionService transactions,
-            Ownership ownership,
-            InstantSource clock) {
+    Rollouts(Kernel kernel, Workflows workflows, Ownership ownership, Subjects subjects) {
         this.workflows = workflows;
-        this.reads = reads;
-        this.transactions = transactions;
+        this.reads = kernel.reads();
+        this.transactions = kernel.transactions();
         this.ownership = ownership;
-        this.clock = clock;
+        this.clock = kernel.clock();
+        this.subjects = subjects;
     }
 
     /**
@@ -56,7 +62,8 @@ public final class Rollouts {
         workflows.starter().requireStartable(principal, WORKFLOW);
         if (key == null || !workflows.starter().hasStarted(principal, key)) {
             List<Progress> open = list(principal, request.target(), request.deployment()).stream()
-                    .filter(earlier -> earlier.instance().ended() == null)
+                    .filter(earlier ->
+                            earlier.isOfBundle() && earlier.instance().ended() == null)
                     .toList();
             for (Progress earlier : open) {
                 if (!earlier.isFinished()) {
@@ -82,6 +89,52 @@ public final class Rollouts {
                 .map(Progress::new);
     }
 
+    /**
+     * Starts the rollout of a change or a template.
+     *
+     * @param given an idempotency key; null for none
+     * @param request stands for everything that was asked, and tells no secret
+     * @param ordering tries the request out
+     * @return empty if the key stands for another request
+     */
+    Optional<Progress> start(Principal principal, @Nullable String given, String request, Supplier<Order> ordering) {
+        InstanceStarter starter = workflows.starter();
+        starter.requireStartable(principal, OF_CHANGES);
+        String key = given == null ? UUID.randomUUID().toString() : given;
+        String id = InstanceStarter.keyedId(principal, key);
+        if (!starter.hasStarted(principal, key)) {
+            Order order = ordering.get();
+            subjects.plan(order, reader(principal));
+            ObjectNode input = Rollout.JSON
+                    .createObjectNode()
+                    .put("target", TargetId.SYSTEM.value())
+                    .put("deployment", order.title())
+                    .put("request", request)
+                    .put(
+                            "service",
+                            order.template() == null ? "" : order.template().service());
+            synchronized (this) { // the order of a rollout that runs is never replaced
+                if (!starter.hasStarted(principal, key)) {
+                    subjects.orders.put(id, order, false);
+                    starter.startOnce(key, principal, OF_CHANGES, null, input);
+                }
+            }
+        }
+        return Optional.of(workflows.require(principal, id))
+                .filter(instance ->
+                        instance.state().input().path("request").asText().equals(request))
+                .map(Progress::new);
+    }
+
+    private Function<String, VisibleTarget> reader(Principal principal) {
+        return target -> reads.read(principal, Action.READ, Configurations.target(target));
+    }
+
+    /** With the whole lists of its members. */
+    Progress whole(Progress progress) {
+        return new Progress(progress.instance(), subjects.lists::whole);
+    }
+
     /** Goes on with a rollout of another server, whose configuration has been restored. */
     public Progress resume(Principal principal, Resumption from) {
         ObjectNode input = Rollout.JSON.valueToTree(
@@ -96,7 +149,7 @@ public final class Rollouts {
     /** Tries the version on all clusters at once, so that the last wave is not the first to be refused. */
     private void validate(Principal principal, Request request) {
         Deployment deployment = deployment(principal, request.target(), request.deployment());
-        Planner.plan(ownership, request.target(), deployment, request.version(), request.downgrade());
+        BundleVersion.plan(ownership, request.target(), deployment, request.version(), request.downgrade());
         VersionChange change = deployment.change();
         deployment.clusters().stream()
                 .filter(cluster -> cluster.hold() == null)
@@ -108,12 +161,12 @@ public final class Rollouts {
     }
 
     private Deployment deployment(Principal principal, String target, String name) {
-        return new Deployment(reads.read(principal, Action.READ, Configurations.target(target)), name, clock.instant());
+        return new Deployment(reader(principal).apply(target), name, clock.instant());
     }
 
     /** The newest first; null for any target or deployment. */
     public List<Progress> list(Principal principal, @Nullable String target, @Nullable String deployment) {
-        return workflows.instances(principal, instance -> instance.workflow().equals(WORKFLOW)).stream()
+        return workflows.instances(principal, Progress::isRollout).stream()
                 .map(Progress::new)
                 .filter(one -> target == null || one.requested("target").equals(target))
                 .filter(one -> deployment == null || one.requested("deployment").equals(deployment))
@@ -123,24 +176,28 @@ public final class Rollouts {
     /** One rollout; a hidden one is not found. */
     public Progress require(Principal principal, String id) {
         return workflows
-                .instances(
-                        principal,
-                        instance ->
-                                instance.id().equals(id) && instance.workflow().equals(WORKFLOW))
+                .instances(principal, instance -> instance.id().equals(id) && Progress.isRollout(instance))
                 .stream()
                 .findFirst()
                 .map(Progress::new)
                 .orElseThrow(() -> new Failure.NotFound("there is no rollout " + id).asException());
     }
 
-    /** With the clusters as {@code principal} may read them. */
-    public List<Progress.Wave> waves(Principal principal, Progress progress) {
+    /** With the members as {@code principal} may read them. */
+    public List<Progress.Wave> waves(Principal principal, Progress cut) {
+        Progress progress = whole(cut);
+        Predicate<String> isShown = member -> progress.isOfBundle()
+                || reads.find(principal, Action.READ, new TargetId(member.split(":", 2)[0]))
+                        .isPresent();
         try {
             return progress.waves(
-                    deployment(principal, progress.requested("target"), progress.requested("deployment")));
+                    progress.rollout()
+                            .map(rollout -> subjects.of(progress.instance().id(), rollout, reader(principal)))
+                            .orElse(null),
+                    isShown);
         } catch (FailureException e) {
             if (e.failure() instanceof Failure.NotFound || e.failure() instanceof Failure.Denied) {
-                return progress.waves(null);
+                return progress.waves(null, isShown);
             }
             throw e;
         }

@@ -2,32 +2,49 @@ package dev.trimtab.feature.rollouts;
 
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.Router;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.resume.UnfinishedWork;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
+import java.net.URL;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Rolls a version out to clusters of the model {@code lifecycle}, wave by wave. */
+/** Brings a bundle's version to clusters, and a change or a service's template to targets, wave by wave. See ADR 123. */
 public final class RolloutsFeature implements Feature {
+    /** Of the definition of {@code rolling-change} 1.0.0, which made its waves itself. */
+    private static final String FIRST_ROLLING_CHANGE =
+            "8223fd95d48e53d161781f8093ba4c2553f2ca3062738a03e0af16690eefd878";
+
+    private static final Duration CLEAN_UP = Duration.ofMinutes(1);
+
+    private final Subjects subjects;
+    private final Orders orders;
     private final Workflows workflows;
     private final Ownership ownership;
     private final Rollouts all;
     private final List<AlarmSource> alarms;
 
-    public RolloutsFeature(Kernel kernel, Workflows workflows, Ownership ownership) {
+    public RolloutsFeature(
+            Kernel kernel, Workflows workflows, Ownership ownership, Supplier<Optional<TemplateVersions>> templates) {
         this.workflows = workflows;
         this.ownership = ownership;
-        all = new Rollouts(workflows, kernel.reads(), kernel.transactions(), ownership, kernel.clock());
+        subjects = new Subjects(kernel, templates);
+        orders = new Orders(kernel, subjects);
+        all = new Rollouts(kernel, workflows, ownership, subjects);
         alarms = List.of(new ReleaseAlarms(kernel.targets()), new RolloutAlarms(workflows, kernel.clock()));
     }
 
@@ -38,8 +55,28 @@ public final class RolloutsFeature implements Feature {
 
     @Override
     public void workflows(Library library) {
-        RolloutSteps.addTo(library, ownership);
-        library.add(Objects.requireNonNull(RolloutsFeature.class.getResource("rollout.yaml")));
+        new PlanSteps(ownership, subjects, orders).addTo(library);
+        RolloutSteps.addTo(library, subjects);
+        library.add(file("rollout.yaml"));
+        library.add(file("change-rollout.yaml"));
+        library.succeed(FIRST_ROLLING_CHANGE, file("rolling-change.yaml"));
+    }
+
+    private static URL file(String name) {
+        return Objects.requireNonNull(RolloutsFeature.class.getResource(name));
+    }
+
+    @Override
+    public List<String> settings() {
+        return List.of("rollouts");
+    }
+
+    @Override
+    public List<Controller> controllers() {
+        return List.of(Periodic.onLeader(
+                "rollout-cleanup",
+                CLEAN_UP,
+                () -> subjects.cleanUp(workflows.everyInstance().toList())));
     }
 
     @Override
@@ -55,9 +92,11 @@ public final class RolloutsFeature implements Feature {
     @Override
     public void routes(RestApi api) {
         Router routes = api.routes();
-        var rollouts = new RolloutResource(all);
+        var rollouts = new RolloutResource(all, orders, api);
         routes.answer(RolloutsApi.LIST_ROLLOUTS, rollouts::list);
         routes.answer(RolloutsApi.START_ROLLOUT, rollouts::start);
+        routes.answer(RolloutsApi.START_CHANGE_ROLLOUT, rollouts::startChange);
+        routes.answer(RolloutsApi.START_TEMPLATE_ROLLOUT, rollouts::startTemplate);
         routes.answer(RolloutsApi.GET_ROLLOUT, rollouts::get);
         routes.answer(RolloutsApi.PAUSE_ROLLOUT, rollouts::pause);
         routes.answer(RolloutsApi.RESUME_ROLLOUT, rollouts::resume);
@@ -67,7 +106,7 @@ public final class RolloutsFeature implements Feature {
     @Override
     public void metrics(Samples samples) {
         List<Progress.Status> open = workflows.unfinished().stream()
-                .filter(one -> one.workflow().equals(Rollouts.WORKFLOW))
+                .filter(Progress::isRollout)
                 .map(one -> new Progress(one).status())
                 .toList();
         Samples.Family rollouts = samples.gauge("rollouts", "Rollouts that have not ended", "status");

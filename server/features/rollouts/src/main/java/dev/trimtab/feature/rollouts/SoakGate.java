@@ -15,6 +15,7 @@ import dev.trimtab.workflow.runtime.StepFunction.Invocation;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,14 +27,14 @@ import java.util.stream.Collectors;
 /** What has to hold for the whole soak time: no alarm above a severity, and dials within their bounds. One look, at one poll. */
 final class SoakGate {
     private final Invocation call;
-    private final String ownTarget;
+    private final Collection<String> ownTargets;
     private final JsonNode gate;
     private final List<String> broken = new ArrayList<>();
     private final List<String> unknown = new ArrayList<>();
 
-    SoakGate(Invocation call, String ownTarget, Policy policy) {
+    SoakGate(Invocation call, Collection<String> ownTargets, Policy policy) {
         this.call = call;
-        this.ownTarget = ownTarget;
+        this.ownTargets = ownTargets;
         this.gate = policy.gate();
     }
 
@@ -58,7 +59,7 @@ final class SoakGate {
                 .map(JsonNode::asText)
                 .collect(Collectors.toCollection(HashSet::new));
         if (targets.isEmpty()) {
-            targets.add(ownTarget);
+            targets.addAll(ownTargets);
         }
         for (String target : targets) {
             var _ = call.targets().apply(target); // one that is missing or hidden fails the step
@@ -106,12 +107,14 @@ final class SoakGate {
 
     /** Looks at the dials. */
     SoakGate bounds() {
-        gate.path("bound").forEach(this::bound);
+        for (JsonNode bound : gate.path("bound")) {
+            (bound.has("target") ? List.of(bound.path("target").asText()) : ownTargets)
+                    .forEach(target -> bound(bound, call.targets().apply(target)));
+        }
         return this;
     }
 
-    private void bound(JsonNode bound) {
-        VisibleTarget target = call.targets().apply(bound.path("target").asText(ownTarget));
+    private void bound(JsonNode bound, VisibleTarget target) {
         String subject = "the bound " + bound.path("name").asText();
         var leaves = RulePattern.parse(bound.path("path").asText());
         SchemaNode leaf = leaves.in(target.model())

@@ -75,6 +75,6 @@ final class VersionChange {
     StepFunction.Result commit(String comment, ObjectNode answer, boolean isUndo) {
         return writes.isEmpty()
                 ? new StepFunction.Done(answer, "no cluster has to change")
-                : new StepFunction.Commit(effect(comment), answer, isUndo);
+                : new StepFunction.Commit(effect(comment), answer, isUndo, null);
     }
 }

@@ -3,6 +3,7 @@ package dev.trimtab.feature.services;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.api.feature.Feature;
+import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.contract.services.ServicesApi;
 import dev.trimtab.core.Kernel;
@@ -10,6 +11,7 @@ import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.feature.services.catalog.CatalogReader;
+import dev.trimtab.feature.services.catalog.NextTemplates;
 import dev.trimtab.feature.services.override.PoolLeaves;
 import dev.trimtab.feature.services.override.Restorer;
 import dev.trimtab.feature.services.render.InstanceSecrets;
@@ -32,6 +34,7 @@ public final class ServicesFeature implements Feature {
     private final TemplateAlarms faults;
     private final OutdatedAlarms outdated;
     private final Restorer restorer;
+    private final TemplateVersions versions;
 
     public ServicesFeature(Kernel kernel, Ownership ownership) {
         var catalogs = new CatalogReader(kernel.models().system().model());
@@ -40,6 +43,7 @@ public final class ServicesFeature implements Feature {
                 new PoolLeaves(catalogs, kernel.targets(), kernel.models()),
                 new InstanceSecrets(catalogs, kernel.targets(), kernel.models(), kernel.authorizer()));
         restorer = new Restorer(kernel, ownership, catalogs);
+        versions = new NextTemplates(catalogs, kernel.targets());
         status = new StatusTracker(kernel, catalogs);
 
         resource = new ServiceResource(kernel, catalogs, status);
@@ -60,6 +64,11 @@ public final class ServicesFeature implements Feature {
     @Override
     public Optional<Renderer> renderer() {
         return Optional.of(renderer);
+    }
+
+    @Override
+    public Optional<TemplateVersions> templateVersions() {
+        return Optional.of(versions);
     }
 
     @Override

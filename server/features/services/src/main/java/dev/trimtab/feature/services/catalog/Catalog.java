@@ -54,13 +54,18 @@ public record Catalog(
 
     private static List<Offer> offers(Definition definition, List<LabelledTarget> targets) {
         Header header;
+        Header next;
         try {
             header = Header.of(definition.template());
+            next = definition.next() == null
+                    ? header
+                    : Header.of(definition.next().template());
         } catch (DocumentException _) {
             return List.of(); // Templates has the fault
         }
-        List<LabelledTarget> usable =
-                targets.stream().filter(target -> header.uses(target.model())).toList();
+        List<LabelledTarget> usable = targets.stream()
+                .filter(target -> header.uses(target.model()) || next.uses(target.model()))
+                .toList();
         List<LabelledTarget> shared = usable.stream().filter(definition::shares).toList();
         ImmutableListMultimap<String, LabelledTarget> byEnterprise =
                 Multimaps.index(usable, LabelledTarget::enterprise);

@@ -5,14 +5,23 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of {@code /system/services/service}.
  *
  * @param sharedLabels each as {@code NAME=VALUE}
+ * @param next null while the template has one version
  */
 public record Definition(
-        String name, String template, String role, Set<String> sharedTargets, Set<String> sharedLabels) {
+        String name,
+        String template,
+        String role,
+        Set<String> sharedTargets,
+        Set<String> sharedLabels,
+        @Nullable Next next) {
+    /** A new version of the template, and the targets that get their values from it. */
+    public record Next(String template, Set<String> targets) {}
 
     public Path entry() {
         return entry(name);

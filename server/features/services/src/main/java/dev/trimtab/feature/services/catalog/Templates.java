@@ -28,10 +28,15 @@ public record Templates(
         Map<ModelId, Optional<ServedModel>> found = new HashMap<>();
         for (Definition definition : catalog.definitions().values()) {
             try {
+                Function<String, Template> compile =
+                        text -> Template.compile(text, catalog.models(), id -> found.computeIfAbsent(id, models));
+                Template template = compile.apply(definition.template());
+                Definition.Next next = definition.next();
                 compiled.put(
                         definition.name(),
-                        Template.compile(
-                                definition.template(), catalog.models(), id -> found.computeIfAbsent(id, models)));
+                        next == null
+                                ? template
+                                : template.with(new Template.Next(compile.apply(next.template()), next.targets())));
             } catch (DocumentException e) {
                 faults.put(definition.name(), String.valueOf(e.getMessage()));
             }

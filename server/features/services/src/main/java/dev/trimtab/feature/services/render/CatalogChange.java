@@ -64,6 +64,18 @@ record CatalogChange(Catalog before, Templates templatesBefore, Catalog after, T
                 violations.add(ofTemplate(service, fault));
             }
         });
+        after.definitions().forEach((service, definition) -> {
+            Definition earlier = before.definitions().get(service);
+            if (definition.next() != null
+                    && earlier != null
+                    && earlier.next() != null
+                    && !earlier.template().equals(definition.template())) {
+                violations.add(ofTemplate(
+                        service,
+                        "some targets have another version of it; end that rollout, or delete "
+                                + definition.entry().child("next")));
+            }
+        });
         List<RuleOrder.Name> cycle = templates.order().cycle();
         if (!cycle.isEmpty() && !cycle.equals(templatesBefore.order().cycle())) {
             RuleOrder.Name first = cycle.getFirst();

@@ -28,6 +28,7 @@ final class RuleRun {
     /** Bounds both the passes through loops and the claims of one run. */
     static final int SIZE_MAX = 100_000;
 
+    private final Template template;
     private final Rule rule;
     private final Controls controls;
     private final XNode anchor;
@@ -41,11 +42,12 @@ final class RuleRun {
     private record Ranked(TargetId target, NodeKey node, String sortKey) {}
 
     RuleRun(Offer offer, Template template, Rule rule, Inputs inputs, XNode anchor) {
+        this.template = template;
         this.rule = rule;
         this.controls = template.controls();
         this.anchor = anchor;
         this.again = () -> new RuleRun(offer, template, rule, inputs, anchor);
-        this.scope = new InstanceScope(offer, template, inputs, anchor);
+        this.scope = new InstanceScope(offer, template.of(rule), inputs, anchor);
     }
 
     InstanceScope scope() {
@@ -151,8 +153,10 @@ final class RuleRun {
                 for (TargetId selected : name == null
                         ? scope.select(selector, selector.name(), scope.instance())
                         : scope.select(selector, name, context)) {
-                    scope.bind(selector.alias(), selected);
-                    run(rest, context, selected);
+                    if (template.applies(rule, selected)) {
+                        scope.bind(selector.alias(), selected);
+                        run(rest, context, selected);
+                    }
                 }
             }
         }

@@ -29,7 +29,7 @@ final class Schedule {
     private final Map<Key, Job> jobs = new LinkedHashMap<>();
     private final Inputs before;
 
-    private record Key(Offer.Id offer, String rule, Variant variant) {}
+    private record Key(Offer.Id offer, String rule, Variant variant, boolean isNext) {}
 
     /** One rule of one offer. */
     static final class Job {
@@ -39,7 +39,8 @@ final class Schedule {
         final Set<Prefix> outdated = new LinkedHashSet<>();
 
         /** What its present claims were rendered from; null if it has none. */
-        @Nullable Inputs renderedFrom;
+        @Nullable
+        Inputs renderedFrom;
 
         private Job(Offer offer, Template template, Rule rule, Inputs renderedFrom) {
             this.offer = offer;
@@ -126,7 +127,8 @@ final class Schedule {
 
     private Job job(Offer offer, Template template, Rule rule) {
         return jobs.computeIfAbsent(
-                new Key(offer.id(), rule.name(), rule.variant()), _ -> new Job(offer, template, rule, before));
+                new Key(offer.id(), rule.name(), rule.variant(), template.isNext(rule)),
+                _ -> new Job(offer, template, rule, before));
     }
 
     /** The jobs with work whose inputs no other such job can change. */

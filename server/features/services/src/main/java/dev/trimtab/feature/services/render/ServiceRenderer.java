@@ -101,6 +101,7 @@ public final class ServiceRenderer implements Renderer {
             }
             after = catalogs.in(system.after().root());
             redeployed = redeployed(workspace, after);
+            requireOneVersion(workspace, after, redeployed);
             if (!before.definitions().equals(after.definitions()) || !redeployed.isEmpty()) {
                 requireAdministrator(workspace.command());
             } else if (before.offers().equals(after.offers())
@@ -142,6 +143,22 @@ public final class ServiceRenderer implements Renderer {
                                             .service())));
                 });
         return nodes;
+    }
+
+    /** A redeploy reaches all targets at once. */
+    private static void requireOneVersion(
+            Workspace workspace, Catalog catalog, SetMultimap<TargetId, NodeKey> redeployed) {
+        redeployed.forEach((target, node) -> {
+            String service = requireNonNull(ClaimIndex.before(workspace, target).winner(node))
+                    .by()
+                    .instance()
+                    .service();
+            if (requireNonNull(catalog.definitions().get(service)).next() != null) {
+                throw new Failure.FailedPrecondition("service " + service
+                                + " has outdated values; redeploy it before a new version goes out in waves")
+                        .asException();
+            }
+        });
     }
 
     /** A definition names a role, so whoever writes it has that role. */

@@ -1,16 +1,22 @@
 package dev.trimtab.feature.services.template;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.xpath.XSchema;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.model.TargetId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param instances the list whose entries are the instances
  * @param models those that it names; that of the instances first
  * @param labels those of the instances' target that it reads
+ * @param next null unless {@code rules} has those of a new version too
  */
 public record Template(
         Header header,
@@ -29,7 +36,62 @@ public record Template(
         List<Pool> pools,
         List<Rule> rules,
         List<ServedModel> models,
-        Set<String> labels) {
+        Set<String> labels,
+        @Nullable Next next) {
+
+    /** A new version, and the targets that get their values from it. */
+    public record Next(Template template, Set<String> targets) {}
+
+    /** With the rules of both versions. Fails with a {@code DocumentException} if they need different instances. */
+    public Template with(Next version) {
+        Template other = version.template();
+        if (!header.model().equals(other.header.model())
+                || !instances.node().equals(other.instances.node())
+                || !allocation().equals(other.allocation())) {
+            throw new DocumentException(
+                    1,
+                    "a version with another model, list of instances or 'allocate' cannot reach the targets in waves; add it in one transaction");
+        }
+        List<Rule> both = Stream.concat(rules.stream(), other.rules.stream()).toList();
+        return new Template(
+                header,
+                instances,
+                controls,
+                declared,
+                targets,
+                pools,
+                both,
+                models,
+                Sets.union(labels, other.labels),
+                version);
+    }
+
+    private Set<List<?>> allocation() {
+        return pools.stream()
+                .<List<?>>map(pool -> List.of(
+                        pool.leaf().node(),
+                        pool.range() == null ? "" : pool.range().source(),
+                        pool.length(),
+                        Lists.transform(pool.skipped(), Text::source),
+                        pool.shared() == null))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether one of its rules is of the new version. */
+    @SuppressWarnings("ReferenceEquality") // both versions may have an equal rule
+    public boolean isNext(Rule rule) {
+        return next != null && next.template().rules.stream().anyMatch(one -> one == rule);
+    }
+
+    /** The version that one of its rules is of. */
+    public Template of(Rule rule) {
+        return next != null && isNext(rule) ? next.template() : this;
+    }
+
+    /** Whether a target gets its values from the version that a rule is of. */
+    public boolean applies(Rule rule, TargetId target) {
+        return next == null || isNext(rule) == next.targets().contains(target.value());
+    }
 
     /**
      * Chooses targets among those that an instance may use.

@@ -75,7 +75,8 @@ final class TemplateCompiler {
                 pools,
                 rules,
                 models,
-                labels());
+                labels(),
+                null);
     }
 
     private Set<String> labels() {

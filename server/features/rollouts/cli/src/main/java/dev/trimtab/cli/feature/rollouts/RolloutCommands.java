@@ -1,16 +1,21 @@
 package dev.trimtab.cli.feature.rollouts;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.PlannedChange;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.grammar.FeatureCommands;
 import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
+import dev.trimtab.cli.grammar.RolloutOption;
 import dev.trimtab.cli.grammar.TopCommand;
 import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
 import dev.trimtab.contract.rollouts.NewRolloutDto;
+import dev.trimtab.contract.rollouts.NewTemplateRolloutDto;
 import dev.trimtab.contract.rollouts.RolloutAbortDto;
 import dev.trimtab.contract.rollouts.RolloutDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
@@ -25,7 +30,30 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code rollouts}. */
-public final class RolloutCommands implements FeatureCommands {
+public final class RolloutCommands implements FeatureCommands, RolloutOption.Starter {
+    @Override
+    public int change(ApiClient api, JsonNode body, RolloutOption.Wanted wanted) {
+        return start(api, Call.of(RolloutsApi.START_CHANGE_ROLLOUT).rawBody(body), wanted);
+    }
+
+    @Override
+    public int template(ApiClient api, String service, String template, RolloutOption.Wanted wanted) {
+        return start(
+                api,
+                Call.of(RolloutsApi.START_TEMPLATE_ROLLOUT).body(new NewTemplateRolloutDto(service, template)),
+                wanted);
+    }
+
+    private static int start(ApiClient api, Call<?, RolloutDto> call, RolloutOption.Wanted wanted) {
+        ApiRequest request = call.filter("policy", wanted.policy())
+                .longerBy(PlannedChange.MANY_TARGETS)
+                .request();
+        return print(
+                api,
+                new Call<>(call.endpoint(), wanted.options().identified(request)),
+                wanted.output(),
+                !wanted.detaches());
+    }
 
     @Override
     public List<TopCommand> commands() {
@@ -56,7 +84,7 @@ public final class RolloutCommands implements FeatureCommands {
                 "start",
                 "Rolls a version out over the clusters of a deployment, and shows the progress until it ends."));
 
-        var show = new Action(rollouts.verb("show", "Shows a rollout with its waves and clusters."));
+        var show = new Action(rollouts.verb("show", "Shows a rollout with its waves and members."));
         show.verb.spec().aliases("status");
         show.sends(id -> Call.of(RolloutsApi.GET_ROLLOUT, id));
 
@@ -67,10 +95,9 @@ public final class RolloutCommands implements FeatureCommands {
         var resume = new Action(rollouts.verb("resume", "Lets a rollout go on that is paused or has failed."));
         resume.sends(id -> Call.of(RolloutsApi.RESUME_ROLLOUT, id));
 
-        var abort =
-                new Action(rollouts.verb("abort", "Ends a rollout, and gives its clusters their earlier versions."));
+        var abort = new Action(rollouts.verb("abort", "Ends a rollout, and takes back what it has changed."));
         var whyAborted = abort.reason();
-        var keep = abort.verb.flag("--keep", "leaves every cluster at the version that it has");
+        var keep = abort.verb.flag("--keep", "leaves every cluster or target as it is");
         abort.sends(
                 id -> Call.of(RolloutsApi.ABORT_ROLLOUT, id).body(new RolloutAbortDto(whyAborted.get(), !keep.get())));
     }
@@ -100,7 +127,8 @@ public final class RolloutCommands implements FeatureCommands {
 
         Action(Declaration verb) {
             this.verb = verb;
-            name = verb.argument("ROLLOUT", "a deployment, for its newest rollout, or the id of a rollout");
+            name = verb.argument(
+                    "ROLLOUT", "a deployment or a service, for its newest rollout, or the id of a rollout");
             target = verb.optionOf(
                     "-t, --target TARGET", "needed if several targets have such a deployment", String.class);
             follow = verb.flag(

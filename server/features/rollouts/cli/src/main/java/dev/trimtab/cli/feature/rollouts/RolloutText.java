@@ -43,6 +43,9 @@ final class RolloutText {
     }
 
     static String title(RolloutDto rollout) {
+        if (!isOfBundle(rollout)) {
+            return Plain.line("rollout {}: {}", rollout.id(), rollout.title());
+        }
         String from = rollout.fromVersion() == null ? "" : " from " + rollout.fromVersion();
         return Plain.line(
                 "rollout {}: {}{} to {} on {}",
@@ -51,6 +54,10 @@ final class RolloutText {
                 from,
                 rollout.version(),
                 rollout.target());
+    }
+
+    private static boolean isOfBundle(RolloutDto rollout) {
+        return rollout.kindOr("bundle").equals("bundle");
     }
 
     /** One line, which changes when something has happened. */
@@ -95,8 +102,11 @@ final class RolloutText {
                 .add(title(rollout))
                 .add("{}{}", rollout.status(), rollout.message() == null ? "" : ": " + rollout.message())
                 .addPresent("{}", waiting(rollout));
-        var waves = new Table("wave", "status", "clusters");
-        var clusters = new Table("cluster", "wave", "standing", "wanted", "running", "health", "message");
+        boolean isOfBundle = isOfBundle(rollout);
+        var waves = new Table("wave", "status", isOfBundle ? "clusters" : "targets");
+        var clusters = isOfBundle
+                ? new Table("cluster", "wave", "standing", "wanted", "running", "health", "message")
+                : new Table("target", "wave", "standing", "message");
         boolean listsAll = rollout.wavesOrEmpty().stream()
                         .mapToInt(wave -> wave.clusters().size())
                         .sum()
@@ -104,7 +114,10 @@ final class RolloutText {
         for (RolloutWaveDto wave : rollout.wavesOrEmpty()) {
             waves.row(wave.name(), wave.status(), counts(wave));
             for (RolloutClusterDto one : wave.clusters()) {
-                if (listsAll || !UNREMARKABLE.contains(one.standing())) {
+                boolean isListed = listsAll || !UNREMARKABLE.contains(one.standing());
+                if (isListed && !isOfBundle) {
+                    clusters.row(one.name(), wave.name(), one.standing(), one.message());
+                } else if (isListed) {
                     clusters.row(
                             one.name(),
                             wave.name(),

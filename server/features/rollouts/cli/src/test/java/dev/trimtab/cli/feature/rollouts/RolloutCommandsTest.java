@@ -7,6 +7,7 @@ import dev.trimtab.cli.ScriptedServer;
 import dev.trimtab.cli.Spellings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,28 @@ class RolloutCommandsTest {
                     .run("complete", "--server", server.url(), "--", "trimtab rollout start -t edge w");
 
             assertThat(run.out()).isEqualTo("web\n");
+        }
+    }
+
+    @Test
+    void changeWithTheOptionIsStartedAsARollout() throws IOException {
+        try (var server = new ScriptedServer()) {
+            String started =
+                    "{\"id\": \"a1\", \"kind\": \"change\", \"title\": \"delete /motd\", \"status\": \"completed\"}";
+            server.answer("POST /api/v1/rollouts/changes", 201, started);
+            server.answer("POST /api/v1/rollouts/changes?policy=careful", 201, started);
+            Function<String, CommandRun> delete = rest ->
+                    new CommandRun.Place(folder).run(("delete --server " + server.url() + " " + rest).split(" ", -1));
+
+            assertThat(delete.apply("-l a=b --rollout /motd").out()).contains("rollout a1: delete /motd", "completed");
+            assertThat(server.last().body()).contains("\"selector\":\"a=b\"", "/motd");
+            assertThat(delete.apply("-l a=b /motd --rollout=careful --detach").code())
+                    .isZero();
+            assertThat(delete.apply("-l a=b /motd --rollout --wait 5").err()).contains("--rollout goes with none of");
+            assertThat(delete.apply("-t one /motd --rollout").err()).contains("--selector");
+            assertThat(delete.apply("-l a=b /motd --detach").err()).contains("--detach needs --rollout");
+            assertThat(server.lines())
+                    .containsExactly("POST /api/v1/rollouts/changes", "POST /api/v1/rollouts/changes?policy=careful");
         }
     }
 }

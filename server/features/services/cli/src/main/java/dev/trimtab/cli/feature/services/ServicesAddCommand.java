@@ -7,6 +7,7 @@ import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.ServerOptions;
 import dev.trimtab.cli.common.Terminal;
+import dev.trimtab.cli.grammar.RolloutOption;
 import dev.trimtab.cli.model.YangFiles;
 import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
@@ -84,6 +85,9 @@ final class ServicesAddCommand implements Callable<Integer> {
     @Mixin
     private final ChangeOutput output;
 
+    @Mixin
+    private final RolloutOption rollout = new RolloutOption();
+
     /** Those that may write. */
     static final class BuiltInRoles implements Iterable<String> {
         @Override
@@ -106,6 +110,13 @@ final class ServicesAddCommand implements Callable<Integer> {
         List<ServiceFolder> services = readFolders();
         try (ApiClient api = server.connect()) {
             ServiceList present = ServiceList.read(api);
+            if (rollout.isGiven(options)) {
+                ServiceFolder service = onlyTemplate(api, services, present);
+                if (!options.dryRun()) {
+                    return RolloutOption.starter()
+                            .template(api, service.name(), service.template(), rollout.wanted(options, output));
+                }
+            }
             var change = new SystemChange();
             boolean migrates = false;
             for (ServiceFolder service : services) {
@@ -134,6 +145,28 @@ final class ServicesAddCommand implements Callable<Integer> {
         }
     }
 
+    /** Only a template goes out in waves, so everything else must be as the server has it. */
+    private ServiceFolder onlyTemplate(ApiClient api, List<ServiceFolder> services, ServiceList present)
+            throws IOException {
+        ServiceFolder service = services.getFirst();
+        Optional<ServiceDto> earlier = present.find(service.name());
+        if (services.size() > 1 || earlier.isEmpty()) {
+            throw new WrongInputException("--rollout takes a new version of one service that exists");
+        }
+        var change = new SystemChange();
+        add(change, service, earlier).remove("template");
+        if (!migrated(service, earlier).isEmpty()
+                || change.call()
+                        .query("dry-run", true)
+                        .longerBy(RENDER_MAX)
+                        .send(api)
+                        .changed()) {
+            throw new WrongInputException(
+                    "only the template goes out in waves; add another model, role or sharing first, without --rollout");
+        }
+        return service;
+    }
+
     private List<ServiceFolder> readFolders() throws IOException {
         Map<String, ServiceFolder> services = new LinkedHashMap<>();
         for (Path folder : folders) {
@@ -153,7 +186,9 @@ final class ServicesAddCommand implements Callable<Integer> {
         }
     }
 
-    private void add(SystemChange change, ServiceFolder service, Optional<ServiceDto> present) throws IOException {
+    /** Gives the definition in the change. */
+    private ObjectNode add(SystemChange change, ServiceFolder service, Optional<ServiceDto> present)
+            throws IOException {
         if (!service.yang().isEmpty()) {
             ObjectNode model = change.add(
                             "replace",
@@ -179,6 +214,7 @@ final class ServicesAddCommand implements Callable<Integer> {
         migrated(service, present)
                 .forEach(target -> change.add("update", SystemChange.entry("target", target))
                         .put("version", service.version()));
+        return definition;
     }
 
     /** The targets whose instances get another version of the model. */

@@ -65,6 +65,17 @@ class ServicesTest {
     }
 
     @Test
+    void onlyATemplateGoesOutInWaves() throws IOException {
+        assertThat(run("add --rollout " + service).err()).contains("only the template goes out in waves");
+
+        Files.writeString(service.resolve("template.yaml"), "model: nets\nversion: 1.0.0\n");
+        answer("POST /api/v1/rollouts/templates", 201, "{'id':'a1','kind':'template','status':'completed'}");
+        assertThat(run("add --rollout " + service).code()).isZero();
+        assertThat(sent()).contains("'service':'net'", "version: 1.0.0");
+        assertThat(server.lines()).doesNotContain(COMMIT);
+    }
+
+    @Test
     void severalServicesAreOneTransaction() throws IOException {
         Path upper = Files.createDirectory(folder.resolve("campus"));
         Files.copy(service.resolve("template.yaml"), upper.resolve("template.yaml"));

@@ -1,0 +1,90 @@
+package dev.trimtab.cli.grammar;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.common.ChangeOptions;
+import dev.trimtab.cli.common.ChangeOutput;
+import dev.trimtab.cli.common.OutputOptions;
+import dev.trimtab.cli.common.PlannedChange;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.WrongInputException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Stack;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** {@code --rollout}: a change goes out in waves. A feature's commands do that. */
+public final class RolloutOption {
+    @Option(
+            names = "--rollout",
+            arity = "0..1",
+            paramLabel = "POLICY",
+            fallbackValue = "",
+            preprocessor = OnlyAttached.class,
+            description =
+                    "makes the change in waves, and shows the progress; --rollout=POLICY names an entry of /system/rollouts/policy")
+    private @Nullable String policy;
+
+    @Option(
+            names = "--detach",
+            description = "with --rollout: returns at once; the rollout runs in the server either way")
+    private boolean detaches;
+
+    /** What the {@link FeatureCommands} that know rollouts implement. Each method gives the exit code. */
+    public interface Starter {
+        /** The {@code body} is that of a transaction. */
+        int change(ApiClient api, JsonNode body, Wanted wanted);
+
+        int template(ApiClient api, String service, String template, Wanted wanted);
+    }
+
+    /** How a rollout is to be started; {@code policy} is empty for none. */
+    public record Wanted(String policy, boolean detaches, ChangeOptions options, OutputOptions output) {}
+
+    /** The word after a bare {@code --rollout} is an argument of the command, such as a folder. */
+    static final class OnlyAttached implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(Stack<String> args, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            if (" ".equals(info.get("separator"))) {
+                args.push("");
+            }
+            return false;
+        }
+    }
+
+    /** Refuses the options that do not go with it. */
+    public boolean isGiven(ChangeOptions options) {
+        if (policy == null && detaches) {
+            throw new WrongInputException("--detach needs --rollout");
+        }
+        if (policy != null && options.isOfOneTransaction()) {
+            throw new WrongInputException("--rollout goes with none of --wait, --undo-if-refused and --confirm-within");
+        }
+        return policy != null;
+    }
+
+    public Wanted wanted(ChangeOptions options, ChangeOutput output) {
+        return new Wanted(Objects.requireNonNull(policy), detaches, options, output.format());
+    }
+
+    /** Makes a change in waves if the option is given, and otherwise as one transaction. */
+    public int make(ApiClient api, PlannedChange change, ObjectNode body) throws IOException {
+        return isGiven(change.options())
+                ? change.make(
+                        api, body, planned -> starter().change(api, planned, wanted(change.options(), change.output())))
+                : change.make(api, body);
+    }
+
+    public static Starter starter() {
+        return FeatureCommands.all()
+                .filter(Starter.class::isInstance)
+                .map(Starter.class::cast)
+                .findFirst()
+                .orElseThrow(() -> new WrongInputException("this program is built without rollouts"));
+    }
+}

@@ -1,0 +1,105 @@
+package dev.trimtab.feature.rollouts;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.PlaceCondition;
+import dev.trimtab.workflow.ProblemException;
+import dev.trimtab.workflow.runtime.Configurations;
+import dev.trimtab.workflow.runtime.StepFunction;
+import dev.trimtab.workflow.runtime.StepFunction.Result;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Operations on many targets, or one value at many places. */
+final class ConfigChange extends OnTargets {
+    private final @Nullable PlaceCondition condition;
+
+    ConfigChange(Poll poll) {
+        super(poll);
+        Order order = poll.order();
+        try {
+            condition = order.condition() == null
+                    ? null
+                    : new PlaceCondition(
+                            order.condition(),
+                            Rollout.JSON.readTree("{\"value\":"
+                                    + order.operations().getFirst().value() + "}"));
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            throw Planner.refusal("the condition is wrong: " + e.getMessage());
+        }
+    }
+
+    @Override
+    Optional<String> fault(Order.Place place) {
+        if (condition == null) {
+            return Optional.empty();
+        }
+        String fault = "'" + poll.order().condition() + "' did not hold at " + place.health() + " of " + place.target();
+        try {
+            JsonNode value =
+                    Configurations.value(poll.reader().apply(place.target()), Path.parse(place.health()), Content.ALL);
+            return condition.holds(place.target(), place.health(), value) ? Optional.empty() : Optional.of(fault);
+        } catch (ProblemException e) {
+            return Optional.of(fault + ": " + e.problem().detail());
+        }
+    }
+
+    /** What somebody has set after the rollout is newer than the rollout's value. */
+    @Override
+    @Nullable
+    String holdOf(String member) {
+        String then = poll.rollout().previous().get(member);
+        return then == null || then.equals(fingerprint(member)) ? null : "its values have changed since the last wave";
+    }
+
+    private String fingerprint(String member) {
+        var target = new VisibleTarget(poll.kernel().targets().require(new TargetId(member)), Visibility.MASKED);
+        List<JsonNode> values = poll.order().writes(List.of(member)).stream()
+                .map(write -> Configurations.value(target, Path.parse(write.path()), Content.CONFIG))
+                .toList();
+        return Integer.toHexString(values.hashCode());
+    }
+
+    @Override
+    public Optional<Rollout.Skip> skip(Member member) {
+        return poll.order().isOfPlaces() ? Optional.empty() : member.skip();
+    }
+
+    @Override
+    public boolean isSuperseded() {
+        return false;
+    }
+
+    @Override
+    public Result start(List<Member> members, String comment, ObjectNode answer) {
+        Set<String> due = Set.copyOf(names(members));
+        return commit(poll.order().writes(Sets.filter(poll.order().places().keySet(), due::contains)), comment, answer);
+    }
+
+    @Override
+    public Result finish(String comment, ObjectNode answer) {
+        return new StepFunction.Done(
+                answer.set("previous", Rollout.JSON.valueToTree(Maps.asMap(left().keySet(), this::fingerprint))), "");
+    }
+
+    @Override
+    public Result catchUp(List<Member> members, String comment, ObjectNode answer) {
+        return start(
+                members,
+                comment,
+                answer.set(
+                        "previous",
+                        Rollout.JSON.valueToTree(
+                                Maps.filterKeys(poll.rollout().previous(), answer.path("skipped")::has))));
+    }
+}

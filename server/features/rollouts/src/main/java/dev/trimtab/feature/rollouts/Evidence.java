@@ -1,0 +1,107 @@
+package dev.trimtab.feature.rollouts;
+
+import com.google.common.collect.Maps;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.Outcomes;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.read.DataNode;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+
+/** What the backends of targets have answered to the transactions of a rollout, at one moment. Not thread-safe. */
+final class Evidence {
+    private static final List<String> BEST_FIRST = List.of("ready", "progressing", "unknown", "failed");
+    private static final Report READY = new Report("ready", "", true);
+
+    private final Targets targets;
+    private final boolean trustsAdapters;
+    private final Map<String, DataNode> entries;
+    private final Map<TargetId, Long> latest = new HashMap<>();
+    private final Map<TargetId, TargetResult> answers = new HashMap<>();
+
+    /** By transaction: the worst of the targets that only services have written in it. */
+    private final Map<Long, Report> rendered = new HashMap<>();
+
+    /**
+     * @param health as that of a {@link Member}
+     * @param isConfirmed whether the backend has taken the last transaction that concerns it
+     */
+    record Report(String health, String reason, boolean isConfirmed) {
+        Report orWorse(Report other) {
+            return BEST_FIRST.indexOf(other.health) > BEST_FIRST.indexOf(health) ? other : this;
+        }
+    }
+
+    /**
+     * @param transactions the revisions that each has led to
+     * @param own the targets that have got the change themselves
+     * @param trustsAdapters whether it counts if an adapter has handed a change on, and cannot read whether it is in effect
+     */
+    Evidence(
+            Kernel kernel,
+            SortedMap<Long, Map<TargetId, Revision>> transactions,
+            Set<String> own,
+            boolean trustsAdapters) {
+        this.targets = kernel.targets();
+        this.trustsAdapters = trustsAdapters;
+        entries = DataNode.root(targets.require(TargetId.SYSTEM), Content.STATE)
+                .at("system", "targets")
+                .entries("target", "name");
+        var outcomes = new Outcomes(kernel.store(), targets::backends);
+        transactions.forEach((index, revisions) -> revisions.keySet().forEach(target -> latest.put(target, index)));
+        transactions.forEach((index, revisions) -> {
+            outcomes.of(index, Maps.filterKeys(revisions, target -> index.equals(latest.get(target))))
+                    .forEach(answer -> answers.put(answer.target(), answer));
+            revisions.keySet().stream()
+                    .filter(target -> !own.contains(target.value()))
+                    .map(this::ofBackend)
+                    .reduce(Report::orWorse)
+                    .ifPresent(worst -> rendered.put(
+                            index,
+                            new Report(
+                                    worst.health,
+                                    "see the targets that services write in transaction " + index,
+                                    worst.isConfirmed)));
+        });
+    }
+
+    /** The last transaction that has changed a target; 0 for none. */
+    long latest(TargetId target) {
+        return latest.getOrDefault(target, 0L);
+    }
+
+    Report of(TargetId target) {
+        return ofBackend(target).orWorse(rendered.getOrDefault(latest(target), READY));
+    }
+
+    private Report ofBackend(TargetId target) {
+        if (targets.backends(target).isEmpty()) {
+            return READY;
+        }
+        TargetResult answer = answers.get(target);
+        if (answer != null && (answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS)) {
+            return new Report("failed", (answer.wasRefused() ? "refused: " : "differs: ") + answer.message(), false);
+        }
+        DataNode state = entries.getOrDefault(target.value(), DataNode.MISSING).at("state");
+        String sync = state.text("sync");
+        boolean isConfirmed = answer != null || !latest.containsKey(target);
+        if (sync.equals("held")
+                || sync.equals("unreachable")
+                || !state.text("connection").equals("connected")) {
+            return new Report("unknown", sync.equals("held") ? "held after a restore" : "not connected", isConfirmed);
+        }
+        if (answer != null && answer.status() == TargetResult.Status.NOT_VERIFIED && !trustsAdapters) {
+            return new Report("unknown", "its adapter cannot read whether the change is in effect", false);
+        }
+        return isConfirmed
+                ? READY
+                : new Report("progressing", "the backend has not confirmed transaction " + latest(target), false);
+    }
+}

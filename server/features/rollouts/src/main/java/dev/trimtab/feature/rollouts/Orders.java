@@ -1,0 +1,234 @@
+package dev.trimtab.feature.rollouts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ascii;
+import com.google.common.collect.Maps;
+import dev.trimtab.api.platform.TemplateVersions;
+import dev.trimtab.api.rest.transaction.TransactionWrites;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.runtime.Configurations;
+import dev.trimtab.workflow.runtime.Instances;
+import dev.trimtab.workflow.runtime.StepFunction.Invocation;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Makes orders of requests. Each is tried on all its members at once, so that the last wave is not the first to be refused. */
+record Orders(Kernel kernel, Subjects subjects) {
+    private static final int TITLE_MAX = 200;
+
+    /** An instance needs the rest of its room for its steps. */
+    private static final int INPUT_BYTES_MAX = Instances.BYTES_MAX - (56 << 10);
+
+    /** @param operations of the request's body, with their selectors and wildcards */
+    Order ofChange(
+            Principal author, JsonNode operations, TransactionWrites.Tried tried, String policy, String comment) {
+        Set<String> members = new TreeSet<>();
+        tried.result().targets().forEach((target, change) -> {
+            if (!change.isOnlyRendered()) {
+                members.add(target.value());
+            }
+        });
+        List<Order.Operation> all = new ArrayList<>();
+        tried.request().operations().forEach((number, plain) -> {
+            if (plain.getFirst().target().equals(TargetId.SYSTEM)) {
+                throw Planner.refusal("a change of system cannot go out in waves; make it in a transaction of its own");
+            }
+            JsonNode one = operations.path(number - 1);
+            Set<String> targets = plain.stream()
+                    .map(operation -> operation.target().value())
+                    .filter(members::contains)
+                    .collect(Collectors.toSet());
+            if (!targets.isEmpty()) {
+                all.add(new Order.Operation(
+                        one.path("operation").asText(),
+                        one.path("path").asText(),
+                        one.has("value") ? one.path("value").toString() : null,
+                        targets.equals(members) ? Set.of() : targets));
+            }
+        });
+        JsonNode first = operations.path(0);
+        String title = Ascii.truncate(
+                        first.path("operation").asText() + " "
+                                + first.path("path").asText() + " on "
+                                + first.path("selector")
+                                        .asText(first.path("target").asText()),
+                        TITLE_MAX,
+                        "...")
+                + (operations.size() > 1 ? " and " + (operations.size() - 1) + " more" : "");
+        requireCanGoOut(author, tried.result());
+        return order(title, author, comment, policy, members, all, null);
+    }
+
+    Order ofTemplate(Principal author, Order.Template template, String policy, String comment) {
+        TemplateVersions versions = subjects.templates();
+        if (!kernel.authorizer().decide(author, Action.ADMIN, TargetId.SYSTEM).isEverything()) {
+            throw new Failure.Denied("only administrators define services").asException();
+        }
+        if (versions.hasTwo(template.service())) {
+            throw Planner.refusal("some targets have another version of service " + template.service()
+                    + "; end that rollout, or delete the service's 'next'");
+        }
+        Set<String> members = new TreeSet<>();
+        tryOut(author, versions.adopt(template.service(), template.text()))
+                .targets()
+                .forEach((target, change) -> {
+                    if (!target.equals(TargetId.SYSTEM) && !change.edits().isEmpty()) {
+                        members.add(target.value());
+                    }
+                });
+        if (!members.isEmpty()) {
+            tryOut(author, List.of(versions.give(template.service(), template.text(), members)));
+        }
+        return order(template.service(), author, comment, policy, members, List.of(), template);
+    }
+
+    private Order order(
+            String title,
+            Principal author,
+            String comment,
+            String policy,
+            Set<String> members,
+            List<Order.Operation> operations,
+            Order.@Nullable Template template) {
+        if (members.isEmpty()) {
+            throw Planner.refusal("no target would change, so there is nothing to roll out");
+        }
+        Map<String, Order.Place> places = Maps.toMap(members, target -> new Order.Place(target, "", ""));
+        return new Order(
+                title,
+                Order.Author.of(author),
+                comment,
+                policy,
+                policy.isEmpty() ? null : policy(policy),
+                places,
+                operations,
+                template,
+                null);
+    }
+
+    private JsonNode policy(String name) {
+        JsonNode entry = subjects.policy(name)
+                .orElseThrow(() ->
+                        new Failure.NotFound("there is no policy '" + name + "' in /system/rollouts").asException());
+        if (entry.path("gate").has("condition") && !entry.at("/gate/condition").has("target")) {
+            throw Planner.refusal("the condition of policy " + name + " needs a target");
+        }
+        try {
+            var _ = new Policy(entry).closedUntil(kernel.clock().instant());
+        } catch (DateTimeException e) {
+            throw Planner.refusal("a window of policy " + name + " is wrong: " + e.getMessage());
+        }
+        return entry;
+    }
+
+    /** That of {@code rolling-change}. */
+    Order ofPlaces(Invocation call) {
+        JsonNode request = call.arguments().path("request");
+        int bytes = request.toString().getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > INPUT_BYTES_MAX) {
+            throw Planner.refusal("the input has " + bytes + " bytes, and an instance has room for " + INPUT_BYTES_MAX
+                    + "; use 'trimtab set -l SELECTOR --rollout'");
+        }
+        String condition = request.at("/health/condition").textValue();
+        Map<String, Order.Place> places = new LinkedHashMap<>();
+        for (JsonNode one : request.path("places")) {
+            String path = one.path("path").asText();
+            var place = new Order.Place(
+                    one.path("target").asText(),
+                    path,
+                    one.path("health").asText(path + request.at("/health/path").asText()));
+            String name = place.target() + ":" + path;
+            places.put(places.containsKey(name) ? name + " #" + (places.size() + 1) : name, place);
+            if (condition != null) { // fails if the model has no such node
+                var _ = Configurations.value(
+                        call.targets().apply(place.target()), Configurations.path(place.health()), Content.ALL);
+            }
+        }
+        var update = new Order.Operation("update", "", request.path("value").toString(), Set.of());
+        var order = new Order(
+                "one value at " + places.size() + " places",
+                null,
+                "",
+                "",
+                policy(call.arguments(), places.size()),
+                places,
+                List.of(update),
+                null,
+                condition);
+        if (!places.isEmpty()) {
+            tryOut(call.principal(), order.writes(places.keySet()));
+        }
+        return order;
+    }
+
+    private static JsonNode policy(JsonNode settings, int places) {
+        String absent = settings.path("max-absent").asText();
+        if (!absent.matches("\\d{1,6}|\\d{1,3} ?%")) {
+            throw Planner.refusal("'max-absent' is neither a number nor a share such as 10%, but '" + absent + "'");
+        }
+        int number = Integer.parseInt(absent.replaceAll("\\D", ""));
+        ObjectNode policy = JsonNodeFactory.instance
+                .objectNode()
+                .put("soak-time", seconds(settings, "soak"))
+                .put("ready-timeout", seconds(settings, "within"))
+                .put("max-absent", absent.endsWith("%") ? Math.ceilDiv(places * number, 100) : number);
+        return policy.set("wave", Rollout.JSON.valueToTree(new Policy(MissingNode.getInstance()).waves()));
+    }
+
+    private static double seconds(JsonNode settings, String name) {
+        try {
+            return Duration.parse(settings.path(name).asText()).toMillis() / 1000.0;
+        } catch (DateTimeException _) {
+            throw Planner.refusal("'" + name + "' is no duration such as PT5M, but " + settings.path(name));
+        }
+    }
+
+    private CommitResult tryOut(Principal principal, List<Effect.Write> writes) {
+        var change = new Effect.Change(writes, JsonNodeFactory.instance.objectNode(), "", 0);
+        CommitResult result =
+                kernel.transactions().commit(new Command(principal, Configurations.operations(change)).asDryRun());
+        requireCanGoOut(principal, result);
+        return result;
+    }
+
+    /** A wave waits for a lock or an approval. Nothing else may be in the way, also not on the way back. */
+    private void requireCanGoOut(Principal principal, CommitResult result) {
+        result.objections().stream()
+                .filter(one -> one.check() != Check.LOCK && one.check() != Check.APPROVAL)
+                .findFirst()
+                .ifPresent(one -> {
+                    throw Planner.refusal("this cannot go out in waves: " + one.message());
+                });
+        result.targets().forEach((target, change) -> {
+            PolicyDecision undo = kernel.authorizer().decide(principal, Action.ROLLBACK, target);
+            if (change.requestedEdits().stream()
+                    .anyMatch(edit -> undo.access(edit.path()) == PolicyDecision.Access.NONE)) {
+                throw new Failure.Denied(principal.subject() + " may not undo changes of target " + target
+                                + ", so the rollout could not go back")
+                        .asException();
+            }
+        });
+    }
+}

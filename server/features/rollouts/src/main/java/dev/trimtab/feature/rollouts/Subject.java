@@ -1,0 +1,69 @@
+package dev.trimtab.feature.rollouts;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.workflow.runtime.StepFunction.Result;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What is rolled out, with its members as they are at one moment. {@link RolloutSteps} decides when; this says how. */
+interface Subject {
+    /** For the history and for people. It has no value that may be a secret. */
+    String title();
+
+    /** What its members are called, in the plural. */
+    String noun();
+
+    Policy policy();
+
+    /** In the order in which waves take them. */
+    Collection<Member> members();
+
+    /** Empty for one that has left. */
+    Optional<Member> member(String name);
+
+    default Stream<Member> members(Collection<String> names) {
+        return names.stream().flatMap(name -> member(name).stream());
+    }
+
+    /** The members of a group that a wave names. */
+    Predicate<Member> group(String name);
+
+    /** The targets that a gate looks at if it names none. */
+    Collection<String> ownTargets();
+
+    /** A hold on all of it, in words. */
+    default Optional<String> hold() {
+        return Optional.empty();
+    }
+
+    /** Why a member is left for later; empty if it gets the change now. */
+    default Optional<Rollout.Skip> skip(Member member) {
+        return member.skip();
+    }
+
+    /** Whether something else has taken its place, so that nobody catches up any more. */
+    boolean isSuperseded();
+
+    /** Gives the change to the members of a wave. */
+    Result start(List<Member> members, String comment, ObjectNode answer);
+
+    /** The members that have to catch up after the last wave. */
+    Map<String, Rollout.Skip> left();
+
+    /** Accepts the change. The members that are {@link #left} stay as they are. */
+    Result finish(String comment, ObjectNode answer);
+
+    /** Gives the change to members that were left. */
+    Result catchUp(List<Member> members, String comment, ObjectNode answer);
+
+    /** Takes the change back: that of all waves, or that of one wave's transaction. */
+    Result goBack(long transaction, String comment, ObjectNode answer);
+
+    /** A poll reads every member, so many are polled less often. */
+    Duration pollInterval();
+}

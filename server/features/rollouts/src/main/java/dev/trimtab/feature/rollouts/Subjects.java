@@ -1,0 +1,144 @@
+package dev.trimtab.feature.rollouts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import com.google.common.collect.Sets;
+import com.google.common.util.concurrent.UncheckedExecutionException;
+import dev.trimtab.api.platform.TemplateVersions;
+import dev.trimtab.core.Kernel;
+import dev.trimtab.core.log.CommittedTransaction;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.workflow.runtime.Configurations;
+import dev.trimtab.workflow.runtime.Instance;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds what a rollout is about, and keeps what its instance has no room for. Thread-safe. */
+final class Subjects {
+    private static final int REVISIONS_CACHED = 200_000;
+
+    final MemberLists lists;
+    final SideRecords<Order> orders;
+    private final Kernel kernel;
+    private final Supplier<Optional<TemplateVersions>> templates;
+    private final LoadingCache<Long, Map<TargetId, Revision>> revisions;
+    private volatile Set<String> cleaned = Set.of();
+
+    Subjects(Kernel kernel, Supplier<Optional<TemplateVersions>> templates) {
+        this.kernel = kernel;
+        this.templates = templates;
+        lists = new MemberLists(kernel.store());
+        orders = new SideRecords<>(kernel.store(), "order", Order.class);
+        revisions = CacheBuilder.newBuilder()
+                .concurrencyLevel(1)
+                .maximumWeight(REVISIONS_CACHED)
+                .<Long, Map<TargetId, Revision>>weigher((_, all) -> all.size() + 1)
+                .build(CacheLoader.from(index -> kernel.store()
+                        .transaction(index)
+                        .map(CommittedTransaction::revisions)
+                        .orElse(Map.of())));
+    }
+
+    /** The {@code reader} gives targets with the rights of whoever asks. */
+    Subject of(String instance, Rollout rollout, Function<String, VisibleTarget> reader) {
+        return rollout.kind() == null
+                ? new BundleVersion(
+                        rollout,
+                        new Deployment(
+                                reader.apply(rollout.target()),
+                                rollout.deployment(),
+                                kernel.clock().instant()))
+                : of(order(instance), rollout, reader);
+    }
+
+    /** Only the instance that was started for an order gets it, so no other workflow can act as its author. */
+    Order order(String instance) {
+        return orders.find(instance)
+                .orElseThrow(() -> new Failure.NotFound(
+                                "this instance has no change to roll out; start it with --rollout, or below /api/v1/rollouts")
+                        .asException());
+    }
+
+    Rollout plan(Order order, Function<String, VisibleTarget> reader) {
+        Rollout rollout = Rollout.ofOrder(order);
+        return Planner.plan(rollout, of(order, rollout, reader));
+    }
+
+    private Subject of(Order order, Rollout rollout, Function<String, VisibleTarget> reader) {
+        SortedMap<Long, Map<TargetId, Revision>> made = new TreeMap<>();
+        rollout.made().forEach(index -> made.put(index, revisions(index)));
+        Set<String> updated = rollout.updated().stream()
+                .map(order.places()::get)
+                .filter(Objects::nonNull)
+                .map(Order.Place::target)
+                .collect(Collectors.toSet());
+        JsonNode policy = policy(order.policyName())
+                .orElse(order.policy() == null || order.policy().isNull() ? MissingNode.getInstance() : order.policy());
+        var poll = new OnTargets.Poll(
+                kernel,
+                order,
+                rollout,
+                new Policy(policy),
+                new Evidence(kernel, made, updated, order.isOfPlaces()),
+                reader);
+        return order.template() == null
+                ? new ConfigChange(poll)
+                : new TemplateVersion(poll, templates(), order.template());
+    }
+
+    private Map<TargetId, Revision> revisions(long transaction) {
+        try {
+            return revisions.getUnchecked(transaction);
+        } catch (UncheckedExecutionException e) {
+            throw e.getCause() instanceof FailureException failure ? failure : e;
+        }
+    }
+
+    TemplateVersions templates() {
+        return templates.get().orElseThrow(() -> Planner.refusal("this server is built without services"));
+    }
+
+    /** An entry of {@code /system/rollouts/policy}. */
+    Optional<JsonNode> policy(String name) {
+        if (!name.matches("[a-z0-9-]{1,63}")) {
+            return Optional.empty();
+        }
+        var system = new VisibleTarget(kernel.targets().require(TargetId.SYSTEM), Visibility.ALL);
+        return Optional.of(Configurations.value(
+                        system, Path.parse("/system/rollouts").child(Deployment.named("policy", name)), Content.CONFIG))
+                .filter(JsonNode::isObject);
+    }
+
+    /** Removes the records of instances that are gone, and the values of those that have ended. */
+    void cleanUp(List<Instance> all) {
+        lists.retain(all.stream().flatMap(instance -> Stream.of(instance.state().context(), Progress.memo(instance))));
+        orders.retain(all.stream().map(Instance::id).collect(Collectors.toSet()));
+        Set<String> ended = all.stream()
+                .filter(instance -> instance.ended() != null)
+                .map(Instance::id)
+                .collect(Collectors.toSet());
+        for (String id : Sets.difference(ended, cleaned)) {
+            orders.find(id).ifPresent(order -> orders.put(id, order.withoutValues(), false));
+        }
+        cleaned = ended;
+    }
+}
