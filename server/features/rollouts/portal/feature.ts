@@ -5,6 +5,7 @@ export const FEATURE: Extension = {
     { path: 'targets/:target/rollouts', title: 'Rollouts', loadComponent: () => import('./rollouts').then(m => m.RolloutsPage) },
     { path: 'targets/:target/rollouts/:id', title: 'Rollout', loadComponent: () => import('./rollout').then(m => m.RolloutPage) },
   ],
+  menu: [{ name: 'Rollouts of changes', link: '/targets/system/rollouts', group: 'Operate', words: 'waves templates' }],
   model: 'lifecycle',
   targetViews: [{ name: 'Rollouts', route: ['rollouts'] }],
   cards: [{ slot: 'start', load: () => import('./under-way').then(m => m.RolloutsUnderWay) }],

@@ -62,6 +62,7 @@ export class RolloutPage {
   });
   protected readonly shown = latest(this.rollout, this.id);
   protected readonly waves = computed(() => (this.shown()?.waves ?? []).map(summarized));
+  protected readonly isOfClusters = computed(() => this.target() !== SYSTEM);
   private readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
   protected readonly maySteer = computed(() => this.write() === 'all' && !this.shown()?.ended);
   protected readonly reason = signal('');
@@ -73,7 +74,12 @@ export class RolloutPage {
   }
 
   protected placeOf(name: string): Path {
-    return child([], 'cluster', { name });
+    return this.isOfClusters() ? child([], 'cluster', { name }) : [];
+  }
+
+  /** A place of rolling-change is named TARGET:PATH. */
+  protected targetOf(name: string): string {
+    return this.isOfClusters() ? this.target() : name.split(':')[0];
   }
 
   protected pause(): Promise<void> {

@@ -13,9 +13,9 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
-import { ROLLOUT } from './words';
+import { ROLLOUT, subjectOf } from './words';
 
-/** The rollouts of one target, and the start of another. */
+/** The rollouts of one target, and the start of another. Those of changes and templates belong to the server. */
 @Component({
   selector: 'tt-rollouts',
   imports: [Ago, Crumbs, Empty, Pill, ProblemNote, RouterLink],
@@ -36,9 +36,11 @@ export class RolloutsPage {
   private readonly lifecycle = inject(Lifecycle);
   private readonly router = inject(Router);
   protected readonly words = ROLLOUT;
+  protected readonly subjectOf = subjectOf;
   protected readonly attempt = new Attempt();
   readonly target = input.required<string>();
 
+  protected readonly isOfClusters = computed(() => this.target() !== SYSTEM);
   protected readonly write = writeAccess(signal(SYSTEM), signal(INSTANCES));
   protected readonly all = resource({
     params: () => this.target(),
@@ -46,7 +48,7 @@ export class RolloutsPage {
   });
   protected readonly shown = latest(this.all, this.target);
   protected readonly deployments = resource({
-    params: () => this.target(),
+    params: () => (this.isOfClusters() ? this.target() : undefined),
     loader: ({ params, abortSignal }) => this.lifecycle.deployments(params, abortSignal),
   });
   protected readonly name = signal('');

@@ -5,7 +5,7 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { refresh } from '@portal/ui/refresh';
 import { Rollouts } from './rollouts-api';
-import { ROLLOUT } from './words';
+import { ROLLOUT, subjectOf } from './words';
 
 const PACE = 5000;
 
@@ -20,10 +20,10 @@ const PACE = 5000;
         @for (one of shown(); track one.id) {
           <li>
             <div class="row">
-              <a [routerLink]="['/targets', one.target, 'rollouts', one.id]">{{ one.deployment }} to {{ one.version }}</a>
+              <a [routerLink]="['/targets', one.target, 'rollouts', one.id]">{{ subjectOf(one) }}</a>
               <tt-pill [tone]="words[one.status].tone">{{ words[one.status].text }}</tt-pill>
               <span class="soft grow"
-                >{{ one.target }}
+                >{{ one.version ? one.target : one.kind }}
                 @if (one.wave) {
                   <span>, wave {{ one.wave }} of {{ one.waveCount }}</span>
                 }
@@ -43,6 +43,7 @@ export class RolloutsUnderWay {
   private readonly all = resource({ loader: ({ abortSignal }) => this.api.underWay(abortSignal) });
   protected readonly shown = latest(this.all);
   protected readonly words = ROLLOUT;
+  protected readonly subjectOf = subjectOf;
 
   constructor() {
     refresh(() => this.all.reload(), PACE);

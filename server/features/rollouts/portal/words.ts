@@ -6,10 +6,15 @@ interface Word {
   text: string;
 }
 
+/** What is rolled out. Only a bundle has a version. */
+export function subjectOf({ deployment, version }: Rollout): string {
+  return version ? `${deployment} to ${version}` : deployment;
+}
+
 export const ROLLOUT: Record<Rollout['status'], Word> = {
   running: { tone: 'waiting', text: 'running' },
   paused: { tone: 'waiting', text: 'paused' },
-  'catching-up': { tone: 'waiting', text: 'waiting for skipped clusters' },
+  'catching-up': { tone: 'waiting', text: 'catching up' },
   'going-back': { tone: 'bad', text: 'going back' },
   failed: { tone: 'bad', text: 'needs a decision' },
   completed: { tone: 'good', text: 'completed' },

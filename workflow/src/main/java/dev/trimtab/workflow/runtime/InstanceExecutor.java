@@ -429,15 +429,14 @@ final class InstanceExecutor {
         return key.substring(0, Math.max(0, key.lastIndexOf('/')));
     }
 
-    /** A definition can name any transaction. Only the undo of the instance's own is automatic. */
+    /** A definition can name any transaction. Only the undo of the instance's own is automatic, and has an author's rights. */
     private RollbackCommand rollback(Principal principal, long index, String comment) {
         Transaction undone = History.find(index, parts.store());
-        return undone.principal().equals(principal.subject())
-                        && undone.idempotencyKey()
-                                .text()
-                                .startsWith(kept.instance().id() + "/")
-                ? RollbackCommand.automatic(Source.COMPENSATION, principal, index, comment)
-                : new RollbackCommand(principal, index, comment, "", false);
+        if (undone.principal().equals(principal.subject())
+                && undone.idempotencyKey().text().startsWith(kept.instance().id() + "/")) {
+            return RollbackCommand.automatic(Source.COMPENSATION, principal, index, comment);
+        }
+        return new RollbackCommand(workflow.principal(), index, comment, "", false);
     }
 
     /** The idempotency key of a step. */

@@ -48,7 +48,7 @@ public record Cluster(
 
     Member asMemberOf(String version) {
         boolean isReady = health().equals("ready") && running().equals(wanted);
-        boolean runsIt = !health().equals("unknown") && running().equals(version);
-        return new Member(name, wanted.equals(version), runsIt, hold, health(), isReady, reason(), observed, this);
+        boolean mayRunIt = health().equals("unknown") || running().equals(version);
+        return new Member(name, wanted.equals(version), mayRunIt, hold, health(), isReady, reason(), observed, this);
     }
 }

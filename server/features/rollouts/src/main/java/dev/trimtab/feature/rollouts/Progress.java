@@ -220,10 +220,12 @@ public final class Progress {
         if (skipped != null) {
             return standing(live == null ? skipped : live.skip().orElse(skipped));
         }
-        if (!isOfBundle() && live != null && live.mayRunChange()) {
-            return live.isAbsent()
-                    ? Standing.ABSENT
-                    : live.health().equals("failed") ? Standing.UNHEALTHY : Standing.UPDATING;
+        if (instance.state().undoing() && live != null && live.mayRunChange() && !live.hasChange()) {
+            return switch (live.health()) {
+                case "unknown" -> Standing.ABSENT;
+                case "failed" -> Standing.UNHEALTHY;
+                default -> Standing.UPDATING;
+            };
         }
         return instance.state().undoing() ? Standing.ROLLED_BACK : Standing.REPLACED;
     }

@@ -64,7 +64,8 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
     }
 
     public RolloutDto startTemplate(Call<NewTemplateRolloutDto> call) {
-        var template = new Order.Template(call.body().service(), call.body().template());
+        NewTemplateRolloutDto body = call.largeBody();
+        var template = new Order.Template(body.service(), body.template());
         return start(
                 call,
                 () -> orders.ofTemplate(

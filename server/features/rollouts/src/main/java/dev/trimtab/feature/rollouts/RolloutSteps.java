@@ -227,9 +227,10 @@ public final class RolloutSteps {
                 .filter(member -> left.contains(member.name()) || (member.hasChange() && member.isAbsent())));
     }
 
-    private static ObjectNode notReached(ObjectNode answer, List<String> members) {
-        return answer.put("note", members.isEmpty() ? null : "not reached: " + HealthCheck.names(members))
-                .set("absent", Rollout.JSON.valueToTree(members));
+    /** An instance with the names of clusters has no room for one more list. */
+    private ObjectNode notReached(ObjectNode answer, List<String> members) {
+        answer.put("note", members.isEmpty() ? null : "not reached: " + HealthCheck.names(members));
+        return rollout.kind() == null ? answer : answer.set("absent", Rollout.JSON.valueToTree(members));
     }
 
     /** Waits until a skipped member can be updated. */
