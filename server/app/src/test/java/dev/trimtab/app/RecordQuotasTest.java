@@ -19,6 +19,7 @@ class RecordQuotasTest {
         "workflows/, 64, workflow instances",
         "provider-sessions/, 128, sessions of",
         "services/, 128, values that people share",
+        "rollouts/, 64, rollouts",
         "other/, 64, accounts"
     })
     void eachKindOfRecordsHasItsOwnRoom(String prefix, int mebibytes, String what) {

@@ -66,6 +66,10 @@ final class RefusalsTest {
             Map.entry(
                     "/api/v1/transactions",
                     "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
+            Map.entry(
+                    "/api/v1/rollouts/changes",
+                    "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
+            Map.entry("/api/v1/rollouts/templates", "{'service': 'x', 'template': 'x'}"),
             Map.entry("/api/v1/rollouts", "{'target': 'acme', 'deployment': 'x', 'version': '1.0.0'}"));
 
     /** What needs no credentials. */
@@ -247,6 +251,8 @@ final class RefusalsTest {
         "POST,   /api/v1/workflow-instances/absent/approval,       404, 404",
         "GET,    /api/v1/rollouts,                                 200, 200",
         "POST,   /api/v1/rollouts,                                 404, 404",
+        "POST,   /api/v1/rollouts/changes,                         404, 404",
+        "POST,   /api/v1/rollouts/templates,                       404, 404",
         "GET,    /api/v1/rollouts/absent,                          404, 404",
         "POST,   /api/v1/rollouts/absent/pause,                    404, 404",
         "POST,   /api/v1/rollouts/absent/resume,                   404, 404",

@@ -70,6 +70,8 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         return Map.of(
                 "ROLLOUT",
                 List.of(rollouts),
+                "--rollout",
+                List.of(new Names(TargetsApi.GET_DATA.url("system") + "?path=/system/rollouts/policy&depth=1", "name")),
                 "DEPLOYMENT",
                 List.of(deployments),
                 "rollouts VERSION",
