@@ -23,7 +23,7 @@ value:
           with: {}
           export: {as: .}
       - begin:
-          set: {}
+          set: '${ {} }'
           metadata:
             compensate:
               - awaitBack:
@@ -99,7 +99,7 @@ value:
                 export: {as: $context + .}
             - again:
                 if: $context.stage == "catching-up" and $context.problem == null
-                set: {}
+                set: '${ {} }'
                 then: catchUp
           catch: # the change is accepted by now, so nothing goes back
             do:

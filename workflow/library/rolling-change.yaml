@@ -54,7 +54,7 @@ value:
             max-absent: '${ $settings.maxAbsent // "10%" }'
           export: {as: .}
       - begin:
-          set: {}
+          set: '${ {} }'
           metadata:
             compensate:
               - awaitBack:

@@ -69,7 +69,7 @@ public record Rollout(
         TEMPLATE
     }
 
-    /** @param clusters the names of its members, whatever they are */
+    /** Its {@code clusters} are the names of its members, whatever they are. */
     public record Wave(String name, List<String> clusters) {}
 
     public record Source(String chart, String version) {}
