@@ -85,7 +85,7 @@ async function offers(me: { features?: string[]; refusedSettings?: string[] }): 
 
 /** What goes with each feature. */
 const OWN: Record<string, string[]> = {
-  alarms: ['menu Compliance', 'search /compliance', 'route compliance', 'menu Alarm rules', 'menu Alarm routes', 'search /', 'search /system/alarms', 'request /api/v1/alarms'],
+  alarms: ['menu Compliance', 'menu Alarm rules', 'menu Alarm routes', 'search /', 'search /system/alarms', 'route compliance', 'request /api/v1/alarms'],
   approvals: [
     'menu Approvals',
     'search /approvals',
@@ -144,7 +144,7 @@ it('takes a server that names no features to have all', async () => {
 
 it('sorts the entries of features into the menu', async () => {
   const order =
-    'Start, Targets, Services, Workflows, Approvals, Loops, History, People, Roles, Audit, Models, Credentials, Dials, Alarm rules, Alarm routes, Git, Plugin hosts, Nodes, Backup and settings';
+    'Start, Targets, Ask, Compliance, Services, Workflows, Approvals, Loops, History, People, Roles, Audit, Models, Credentials, Dials, Alarm rules, Alarm routes, Git, Plugin hosts, Nodes, Backup and settings';
 
   const menu = (await offers({})).filter(one => one.startsWith('menu ')).map(one => one.replace('menu ', ''));
 
