@@ -102,7 +102,7 @@ public final class ModuleChoice {
         List<String> chosen = new ArrayList<>();
         for (String module :
                 taken.stream().map(Name::module).distinct().sorted().toList()) {
-            if (!hasNodes(module, new HashSet<>())) {
+            if (!hasNodes(module)) {
                 chosen.add(module);
             }
         }
@@ -118,6 +118,11 @@ public final class ModuleChoice {
             }
         }
         return found;
+    }
+
+    /** Whether a module, or one of its submodules, defines data. */
+    public boolean hasNodes(String module) throws IOException {
+        return hasNodes(module, new HashSet<>());
     }
 
     private boolean hasNodes(String name, Set<String> seen) throws IOException {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -58,6 +59,7 @@ class ReadBackTest {
               leaf name { type string; }
               leaf password { type string; mandatory true; n:openconfig-hashed-value; }
               leaf uid { type uint16; }
+              list key { key id; leaf id { type string; } leaf data { type string; mandatory true; } }
               leaf shell { type string; }
               leaf password-hashed { type string; }
               container login { leaf pin { type string; n:openconfig-hashed-value; } leaf pin-hashed { type string; } }
@@ -137,6 +139,36 @@ class ReadBackTest {
 
         assertThat(result(second).status()).isEqualTo(Status.APPLIED);
         assertThat(result(first).status()).isEqualTo(Status.DIFFERS);
+    }
+
+    @Test
+    void hiddenEntryLosesTheInnerEntriesWithOurMandatoryValues() throws InterruptedException {
+        add("'drift':'report'");
+        device().hidden.add(ANN);
+        outcome(update(ANN, "{'password':'x','key':[{'id':'k','data':'AAAA'}]}"));
+
+        outcome(delete(ANN));
+
+        assertThat(device().at(ANN)).contains("ann").doesNotContain("AAAA");
+    }
+
+    @Test
+    void entriesStayBeforeThoseThatOthersHaveAppended() throws InterruptedException {
+        add("'drift':'report'");
+        outcome(update("/acl", "{'rule':[{'id':'web'},{'id':'ssh'}]}"));
+        device().configure("/acl/rule[id=deny]", "{}");
+        device().remove("/acl/rule[id=web]");
+
+        southbound.correct(ROUTER, false);
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(device().at("/acl/rule")).containsSubsequence("web", "ssh", "deny"));
+        outcome(new Operation.Replace(
+                ROUTER,
+                Path.parse("/acl"),
+                requireNonNull(update("/acl", "{'rule':[{'id':'dns'},{'id':'web'},{'id':'ssh'}]}")
+                        .value())));
+        assertThat(device().at("/acl/rule")).containsSubsequence("dns", "web", "ssh", "deny");
     }
 
     @Test

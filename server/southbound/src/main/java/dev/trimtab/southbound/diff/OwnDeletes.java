@@ -168,7 +168,7 @@ public final class OwnDeletes {
             used = others == null
                     ? ForeignConfig.in(at, before, held, device, basis.memory()).or(prior::contains)
                     : others;
-            if (!used.test(path)) {
+            if (!used.test(path) || isOursInHiddenEntry(before, at)) {
                 paths.add(path);
                 return;
             }
@@ -179,6 +179,16 @@ public final class OwnDeletes {
         for (Match child : Nodes.below(before, at)) {
             add(before, child, used);
         }
+    }
+
+    /** A hidden entry loses our values. Mandatory ones, such as a user's SSH key, can only go with the inner entry that has them. */
+    private boolean isOursInHiddenEntry(TargetSnapshot before, Instance inner) {
+        return !prior.contains(inner.path())
+                && Stream.iterate(inner.path().parent(), path -> !path.isRoot(), Path::parent)
+                        .anyMatch(path -> leftBehind.get(path) == LeftBehind.NOT_SHOWN)
+                && Nodes.below(before, inner).stream()
+                        .map(child -> child.instance().schema())
+                        .anyMatch(schema -> schema.mandatory() && !schema.isKey());
     }
 
     private boolean mayLoseValuesOfOthers(Match node, @Nullable Predicate<Path> others) {

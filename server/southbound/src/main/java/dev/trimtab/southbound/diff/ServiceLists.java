@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the entries of an ordered list that services write at their positions among those that only the device has. Calls block.
+ * Keeps the entries of an ordered list at their positions among those that only the device has. Calls block.
  *
  * @param restored see {@link PriorState#restoredEntries}
  */
@@ -42,16 +42,13 @@ record ServiceLists(
     }
 
     /**
-     * The entries that have to be in this order afterwards. Those of others are among them if services write the list.
+     * The entries that have to be in this order afterwards. Those of others are among them.
      *
      * @param deleted the nodes that the change deletes
      */
     List<Match> order(Path list, List<Match> ours, ListOnDevice present, Set<Path> deleted)
             throws BackendRefusedException {
-        if (!restored.containsKey(list)
-                && ours.stream().noneMatch(entry -> isClaimed(entry.instance().path()))) {
-            return ours;
-        }
+
         Map<NodeKey, Match> own = byKey(ours);
         Map<NodeKey, Position> returning = new HashMap<>();
         own.forEach((key, entry) -> {

@@ -137,6 +137,12 @@ public final class DriftWatch implements Controller {
 
     /** All that the backend has configured. */
     public DeviceConfiguration read(TargetSnapshot present) {
+        if (hold.isOn() && hold.isNewer(present) && backend.inspection().isEmpty()) {
+            throw new Failure.FailedPrecondition("target " + target
+                            + " is held, and an import would drop what was committed since the restore;"
+                            + " first end the hold with 'trimtab drift " + target + "' and --adopt or --correct")
+                    .asException();
+        }
         return DeviceConfiguration.of(present, backend, context.connection().drift());
     }
 

@@ -263,6 +263,9 @@ class TenantIsolationTest {
 
         assertThat(first.status()).as(first.message()).isEqualTo(isRefused ? Status.REFUSED : Status.APPLIED);
         await().atMost(LONG).untilAsserted(() -> assertThat(device().at("/acl")).containsSubsequence("theirs", "p1"));
+        if (mode.equals("detached")) {
+            assertThat(device().at("/acl")).containsSubsequence("m1", "theirs");
+        }
     }
 
     @Test

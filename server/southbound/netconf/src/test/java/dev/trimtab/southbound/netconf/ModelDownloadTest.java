@@ -62,6 +62,21 @@ class ModelDownloadTest {
     }
 
     @Test
+    void importedModuleWithDataIsNotImplemented() throws Exception {
+        var guarded = new ScriptedDevice("base:1.0", "capability:yang-library:1.0")
+                .answers(
+                        "<data><modules-state><module><name>a</name></module><module><name>rights</name></module></modules-state></data>",
+                        "<data>module a { import rights { prefix r; } leaf x { type string; } }</data>",
+                        "<data>module rights { container groups; }</data>",
+                        "<data/>");
+
+        JsonNode found = new ModelDownload(guarded.open(), ModelBounds.DEFAULT).fetch(Set.of("a"), false);
+
+        assertThat(found.findValuesAsText("file-name")).containsExactly("a.yang", "rights.yang");
+        assertThat(found.findValuesAsText("implemented")).containsExactly("true", "false");
+    }
+
+    @Test
     void readsTheListOfSchemasOfADeviceWithoutALibrary() throws Exception {
         String monitoring = "base:1.0</capability><capability>urn:ietf:params:xml:ns:yang:ietf-netconf-monitoring";
         var junos = new ScriptedDevice(monitoring)

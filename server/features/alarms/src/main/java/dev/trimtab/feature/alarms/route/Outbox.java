@@ -40,13 +40,14 @@ final class Outbox {
     /** The notices that a receiver gets anew after that of a restore. */
     private Set<String> toldAgain = Set.of();
 
+    private boolean isLoaded;
+
     /** An event keeps its id until it is delivered. */
     private record Waiting(Notice.Event event, Instant since) {}
 
     Outbox(RecordStore store, Route route) {
         this.store = store;
         this.table = new Table<>(store, PREFIX + route.audience() + "/", CODEC);
-        table.rows().forEach(row -> sent.put(row.id(), row.value()));
     }
 
     /** Removes what routes that are gone have told. */
@@ -57,7 +58,7 @@ final class Outbox {
 
     /**
      * After a restore nobody knows what receivers were told since the backup, so each gets a notice that ends all of it. Alertmanager needs
-     * none: its alerts end unless they are repeated. Called before any outbox is made.
+     * none: its alerts end unless they are repeated. Called before the first round.
      *
      * @param restore the number of the newest one; 0 for none
      */
@@ -76,6 +77,10 @@ final class Outbox {
 
     /** The events that have waited long enough, the oldest first. The notice of a restore goes before all others. */
     List<Notice.Event> due(Situation now, Instant time, Duration collectFor) {
+        if (!isLoaded) {
+            table.rows().forEach(row -> sent.put(row.id(), row.value()));
+            isLoaded = true;
+        }
         Notice restore = sent.get(RESTORE_ID);
         if (restore != null) {
             toldAgain = Set.copyOf(now.lasting().keySet());

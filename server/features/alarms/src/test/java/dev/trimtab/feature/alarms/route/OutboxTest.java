@@ -88,10 +88,8 @@ class OutboxTest {
         Outbox.noteRestore(store, 0, List.of(ROUTE), NOW);
         assertThat(deliver(SITE, USER_PLANE)).hasSize(2);
 
-        for (int leader = 0; leader < 2; leader++) {
-            Outbox.noteRestore(store, 7, List.of(ROUTE), NOW);
-            outbox = new Outbox(store, ROUTE);
-        }
+        outbox = new Outbox(store, ROUTE);
+        Outbox.noteRestore(store, 7, List.of(ROUTE), NOW);
 
         assertThat(deliver(SITE)).containsExactly("server.restored restore");
         assertThat(deliver(SITE)).containsExactlyInAnyOrder("alarm.raised site-lost", "alarm.cleared user-plane-down");

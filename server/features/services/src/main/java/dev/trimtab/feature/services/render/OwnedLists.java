@@ -18,6 +18,7 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,9 +149,12 @@ final class OwnedLists {
         }
         Map<NodeKey, NormalizedNode> all = new LinkedHashMap<>(present);
         saved.forEach((member, json) -> decode(list, member, json).ifPresent(node -> all.putIfAbsent(member, node)));
-        List<NodeKey> order = new Positions(List.copyOf(all.keySet()))
-                .asIn(saved.keySet(), saved.keySet())
-                .members();
+        // The values of a detached instance stay in front: they must not land behind a deny that returns.
+        List<NodeKey> order = Collections.disjoint(present.keySet(), saved.keySet())
+                ? List.copyOf(all.keySet())
+                : new Positions(List.copyOf(all.keySet()))
+                        .asIn(saved.keySet(), saved.keySet())
+                        .members();
         if (!order.equals(List.copyOf(present.keySet()))) {
             TreeEdits.createParents(draft, hand.model(), list.at());
             draft.write(

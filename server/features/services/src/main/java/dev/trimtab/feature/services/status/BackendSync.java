@@ -75,7 +75,7 @@ final class BackendSync {
     private Standing standing(NormalizedNode node) {
         Status sync = child(node, "sync")
                 .map(leaf -> leaf.body().toString())
-                .filter(word -> !word.equals("none"))
+                .filter(word -> !word.equals("none") && !word.equals("held"))
                 .map(Status::of)
                 .orElse(Status.PENDING);
         if (sync.isSettled()) {

@@ -104,17 +104,19 @@ public final class ModelDownload {
         return meant;
     }
 
-    /** What they import is implemented if the device implements it, and so are the deviations of all these. */
+    /** With their deviations, and the imports without data. An import with data, such as access control, is not what was asked for. */
     private void implement(Collection<String> names) throws IOException {
         Set<String> asked = new HashSet<>();
         Collection<String> next = names;
         do {
             asked.addAll(next);
             choice.implement(next);
-            List<DeviceModule> needed = choice.needed().stream()
-                    .map(offered::get)
-                    .filter(Objects::nonNull)
-                    .toList();
+            List<DeviceModule> needed = new ArrayList<>();
+            for (String name : List.copyOf(choice.needed())) {
+                if (offered.containsKey(name) && (choice.implemented().contains(name) || !choice.hasNodes(name))) {
+                    needed.add(offered.get(name));
+                }
+            }
             next = Stream.concat(needed.stream().map(DeviceModule::name), deviations(needed).stream())
                     .filter(name -> !asked.contains(name))
                     .distinct()
