@@ -96,7 +96,7 @@ export class Pages {
           { name: 'Nodes', link: '/nodes', words: 'cluster leader' },
           { name: 'Backup and settings', link: '/server', words: 'version' },
           { name: 'New target', link: '/new-target', words: 'add', isUnlisted: true },
-          { name: 'Add targets from a file', link: '/targets-from-file', words: 'csv xlsx netbox', isUnlisted: true },
+          { name: 'Add targets from a file', link: '/targets-from-file', words: 'csv xlsx inventory', isUnlisted: true },
           { name: 'New model', link: '/new-model', words: 'add yang', isUnlisted: true },
         ]),
     ].filter(group => group !== false),
