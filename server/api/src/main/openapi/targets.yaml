@@ -803,6 +803,7 @@ components:
               message: {type: string, description: 'Why it failed, or what was left out.'}
               transaction: {type: integer, format: int64}
               drift: {$ref: '#/components/schemas/Drift'}
+              edits: {type: array, description: 'Of a dry run: the first 1,000 edits of the configuration.', items: {$ref: '#/components/schemas/ApiEdit'}}
         total: {type: integer, description: How many targets all pages have.}
         next: {type: string, description: 'The `after` of the next page; absent on the last one.'}
     PickList:

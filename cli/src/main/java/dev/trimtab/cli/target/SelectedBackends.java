@@ -65,7 +65,12 @@ record SelectedBackends(Terminal terminal, OutputOptions output) {
             add(
                     groups,
                     List.of(one.outcome(), one.messageOr(one.outcome().equals("unknown") ? "see 'targets NAME'" : "")),
-                    one.target());
+                    one.target() + Plain.part(" (transaction {})", one.transaction()));
+            one.editsOrEmpty()
+                    .forEach(edit -> add(
+                            differences,
+                            List.of(edit.path(), Plain.of(edit.after()), Plain.of(edit.before())),
+                            one.target()));
             Stream.ofNullable(one.drift())
                     .flatMap(drift -> drift.edits().stream())
                     .forEach(edit -> add(

@@ -119,6 +119,7 @@ public final class TargetCommands {
                 "gives the backend the configuration again, and ends a hold after a restore",
                 "--adopt",
                 "makes what the backend has the configuration");
+        var dryRun = drift.flag("--dry-run", "with --adopt: only shows what would change");
         var frees = drift.flag(
                 "--free-values", "with --correct: lets pools hand out again what the backend used at a restore");
         var approval = drift.options(new ApprovalOption());
@@ -131,20 +132,28 @@ public final class TargetCommands {
             if (approval.isGiven() && !way.get().equals("--adopt")) {
                 throw new WrongInputException("--request-approval needs --adopt");
             }
+            if (dryRun.get() && !way.get().equals("--adopt")) {
+                throw new WrongInputException("--dry-run needs --adopt");
+            }
+            String trying = dryRun.get() ? "true" : "";
             if (frees.get() && !way.get().equals("--correct")) {
                 throw new WrongInputException("--free-values needs --correct");
             }
             String freeing = frees.get() ? "true" : "";
             if (selector.isGiven()) {
                 Call<Void, BackendOutcomesDto> call = switch (way.get()) {
-                    case "--adopt" -> approval.addTo(Call.of(TargetsApi.ADOPT_SELECTED));
+                    case "--adopt" ->
+                        approval.addTo(Call.of(TargetsApi.ADOPT_SELECTED).filter("dry-run", trying));
                     case "--correct" -> Call.of(TargetsApi.CORRECT_SELECTED).filter("free-values", freeing);
                     default -> Call.of(TargetsApi.COMPARE_SELECTED);
                 };
                 return new SelectedBackends(drift.terminal(), output).run(api, selector.addTo(call));
             }
             if (way.get().equals("--adopt")) {
-                output.print(api, approval.addTo(Call.of(TargetsApi.ADOPT_DRIFT, name)), ChangeText::committed);
+                output.print(
+                        api,
+                        approval.addTo(Call.of(TargetsApi.ADOPT_DRIFT, name).filter("dry-run", trying)),
+                        dryRun.get() ? drift.printer()::wouldChange : ChangeText::committed);
             } else if (way.get().equals("--correct")) {
                 output.print(
                         api,

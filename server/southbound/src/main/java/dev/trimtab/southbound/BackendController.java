@@ -210,7 +210,7 @@ final class BackendController implements Controller {
     /** Gives the backend its configuration again, also if it is held. */
     void correct(boolean freesValues) {
         watch().ifPresent(DriftWatch::correct);
-        hold.release(freesValues);
+        hold.correct(freesValues);
         backlog.signal();
     }
 

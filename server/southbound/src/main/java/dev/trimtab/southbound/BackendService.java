@@ -156,10 +156,20 @@ public final class BackendService {
 
     /** The change that makes the drift the configuration. Secrets that the caller may not see are taken over too. */
     public Takeover adoption(Principal principal, TargetId target) {
+        return adoption(principal, target, true);
+    }
+
+    /** The same. Unless {@code takesReset}, a backend that has lost most of its configuration is refused. */
+    public Takeover adoption(Principal principal, TargetId target, boolean takesReset) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         requireBackend(target);
         Drift drift = backends.drift(target)
                 .orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
+        if (drift.hasLostMost() && !takesReset) {
+            throw new Failure.FailedPrecondition(
+                            "the backend has lost most of its configuration, as after a reset; that is adopted only by the target's name")
+                    .asException();
+        }
         List<Edit> edits = VisibleEdits.of(
                 visible.model(), drift.edits(), visible.visibility().revealing());
         return new Takeover(

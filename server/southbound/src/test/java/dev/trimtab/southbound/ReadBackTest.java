@@ -169,6 +169,19 @@ class ReadBackTest {
                 requireNonNull(update("/acl", "{'rule':[{'id':'dns'},{'id':'web'},{'id':'ssh'}]}")
                         .value())));
         assertThat(device().at("/acl/rule")).containsSubsequence("dns", "web", "ssh", "deny");
+
+        device().remove("/acl/rule[id=ssh]");
+        southbound.correct(ROUTER, false);
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(device().at("/acl/rule")).containsSubsequence("web", "ssh", "deny"));
+
+        outcome(update("/acl/rule[id=ntp]", "{}"));
+        outcome(new Operation.Replace(
+                ROUTER,
+                Path.parse("/acl"),
+                requireNonNull(update("/acl", "{'rule':[{'id':'ntp'},{'id':'dns'},{'id':'web'},{'id':'ssh'}]}")
+                        .value())));
+        assertThat(device().at("/acl/rule")).containsSubsequence("ntp", "dns", "web", "ssh", "deny");
     }
 
     @Test

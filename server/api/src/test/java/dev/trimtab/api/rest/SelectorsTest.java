@@ -99,6 +99,14 @@ final class SelectorsTest {
     }
 
     @Test
+    void keyThatLooksLikeAPatternIsRefused() {
+        Answer answer = as("admin", set("region", "/traffic-class[traffic-class-id=v*]/qci", 7));
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.text()).contains("* stands only for a whole key");
+    }
+
+    @Test
     void hiddenTargetsAreNeitherMatchedNorToldOf() {
         Answer hidden = as("reader", set("region=south", QCI, 7));
         Answer none = as("reader", set("region=west", QCI, 7));

@@ -46,6 +46,20 @@ public final class Expansion {
         return selected.computeIfAbsent(selector, _ -> reads.select(principal, selector));
     }
 
+    /** For an operation with a selector: a key such as {@code e*} looks like a pattern, and would create that entry on every target. */
+    public static void refusePatterns(Path path) {
+        for (PathElement element : path.elements()) {
+            if (element.keys().values().stream()
+                    .anyMatch(key -> key.contains(PathElement.ANY) && !key.equals(PathElement.ANY))) {
+                throw new Failure.Malformed(
+                                path,
+                                "* stands only for a whole key, not as in " + element
+                                        + ". To write an entry of that name, put it into the value")
+                        .asException();
+            }
+        }
+    }
+
     /** Whether {@link #of} looks for the entries that an operation's path matches. A delete finds them when it is carried out. */
     public static boolean hasWildcard(Operation operation) {
         return !(operation instanceof Operation.Delete) && wildcardDepth(operation.path()) > 0;

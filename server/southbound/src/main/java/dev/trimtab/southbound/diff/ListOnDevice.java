@@ -38,9 +38,10 @@ final class ListOnDevice {
     }
 
     static BackendRefusedException cannotMove(Path list, String reason) {
-        return new BackendRefusedException("the order of " + list + " cannot be changed: " + reason
-                + ", so moving them could delete what others have configured. Delete the entries in one transaction and"
-                + " add them in the next, or set connection/exclusive if nobody else configures the device");
+        return new BackendRefusedException(
+                "the order of " + list + " cannot be changed: " + reason
+                        + ", so moving them could delete what others have configured. Change the order on the device, or delete your"
+                        + " entries in one transaction and add them in the next, which puts them last. If nobody else configures the device, set connection/exclusive");
     }
 
     boolean has(Path entry) {

@@ -10,10 +10,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Merges our entries of an ordered list or leaf-list with those of others. An entry stays behind just those that it stands behind, or
- * stood behind before it left, unless its user moves it. A new one comes right before the next of ours, or last. Source: ADR 119.
+ * stood behind before it left, unless its user moves it. A new or moved one comes right before the next of ours, or last. One that the device has lost comes right after
+ * the one before it. Source: ADR 119.
  */
 final class MergedOrder {
     private final List<NodeKey> others;
@@ -38,7 +41,9 @@ final class MergedOrder {
      *
      * @throws BackendRefusedException if a returning entry cannot have its position
      */
-    List<NodeKey> with(Collection<NodeKey> ours, Map<NodeKey, Position> returning) throws BackendRefusedException {
+    List<NodeKey> with(Collection<NodeKey> ours, Map<NodeKey, Position> returning, Predicate<NodeKey> isLost)
+            throws BackendRefusedException {
+        Set<NodeKey> staying = returning.isEmpty() ? Unmoved.among(ours, present) : present.keySet();
         List<NodeKey> all = new ArrayList<>();
         List<NodeKey> fresh = new ArrayList<>();
         int ahead = 0;
@@ -46,11 +51,11 @@ final class MergedOrder {
         int aheadOfReturned = 0;
         for (NodeKey entry : ours) {
             Position earlier = returning.get(entry);
-            Integer wanted = earlier == null ? present.get(entry) : Integer.valueOf(ahead(entry, earlier));
-            if (wanted == null) {
-                fresh.add(entry);
+            if (earlier == null && !staying.contains(entry)) {
+                (isLost.test(entry) && fresh.isEmpty() && !all.isEmpty() ? all : fresh).add(entry);
                 continue;
             }
+            int wanted = earlier == null ? requireNonNull(present.get(entry)) : ahead(entry, earlier);
             // An entry has no position among others that return with this change.
             if (earlier == null
                     ? wanted < aheadOfReturned && present.containsKey(others.get(aheadOfReturned - 1))

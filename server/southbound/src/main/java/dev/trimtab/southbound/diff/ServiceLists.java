@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -72,7 +73,9 @@ record ServiceLists(
                         .map(NodeKey::of)
                         .toList());
         all.putAll(own);
-        return merged.with(own.keySet(), returning).stream()
+        Predicate<NodeKey> isLost = key -> !present.has(key.path())
+                && basis.confirmed().filter(one -> Nodes.has(one, key)).isPresent();
+        return merged.with(own.keySet(), returning, isLost).stream()
                 .map(key -> requireNonNull(all.get(key)))
                 .toList();
     }

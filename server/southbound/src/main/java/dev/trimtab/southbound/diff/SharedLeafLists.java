@@ -184,7 +184,7 @@ public final class SharedLeafLists {
         return returning.isEmpty()
                 ? all
                 : new MergedOrder(others, onDevice)
-                        .with(ours, returning).stream()
+                        .with(ours, returning, _ -> false).stream()
                                 .map(key -> requireNonNull(values.get(key)))
                                 .toList();
     }

@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
  * @param additions what others have added inside our entries and ordered lists, where that is no drift; at most {@value #EDITS_MAX}
  * @param unknown the nodes that the device does not show, or whose values cannot be read; as many
  * @param orders the device's entries of each ordered list that one of the edits is about
+ * @param hasLostMost whether the backend lacks most of its configuration, as after a reset
  */
 public record Drift(
         Instant checked,
@@ -44,7 +45,8 @@ public record Drift(
         Set<Path> leftovers,
         List<Edit> additions,
         List<Path> unknown,
-        Map<Path, List<Path>> orders) {
+        Map<Path, List<Path>> orders,
+        boolean hasLostMost) {
     static final int EDITS_MAX = 1000;
 
     public Drift {
@@ -58,7 +60,7 @@ public record Drift(
 
     /** Drift that can all be adopted. */
     public Drift(Instant checked, List<Edit> edits, int count) {
-        this(checked, edits, count, List.of(), Set.of(), List.of(), List.of(), Map.of());
+        this(checked, edits, count, List.of(), Set.of(), List.of(), List.of(), Map.of(), false);
     }
 
     /**

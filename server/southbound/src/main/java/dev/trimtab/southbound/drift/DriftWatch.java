@@ -290,7 +290,7 @@ public final class DriftWatch implements Controller {
                 .orElse(now);
         try {
             if (context.connection().adapter() != null || SystemsBehind.areToldWith(Observation.modules(backend))) {
-                hold.keep("an adapter cannot compare its systems before it has got the configuration");
+                keepHeld("an adapter cannot compare its systems before it has got the configuration");
                 return interval;
             }
             DriftCheck.Found compared = DriftCheck.of(context, given, List.of(), backend, true);
@@ -305,17 +305,23 @@ public final class DriftWatch implements Controller {
             boolean isRead = compared.isUnderstood()
                     && hold.uses(Stream.concat(compared.edits().stream(), compared.others().stream()));
             if (count > 0) {
-                hold.keep("it differs from the configuration");
+                keepHeld("it differs from the configuration");
             } else if (!isRead || !compared.unknown().isEmpty() || Intact.hidesPassword(context.memory())) {
-                hold.keep("not all that it has can be compared");
+                keepHeld("not all that it has can be compared");
             } else {
-                hold.release(false);
+                hold.release();
                 backlog.signal();
             }
             return interval;
         } catch (BackendRefusedException | BackendUnavailableException e) {
-            hold.keep("it cannot be read: " + e.getMessage());
+            keepHeld("it cannot be read: " + e.getMessage());
             return retryPause(++failures);
+        }
+    }
+
+    private void keepHeld(String reason) {
+        if (!hold.keep(reason)) {
+            backlog.signal();
         }
     }
 
@@ -371,7 +377,8 @@ public final class DriftWatch implements Controller {
                 compared.leftovers(),
                 compared.additions().stream().limit(Drift.EDITS_MAX).toList(),
                 compared.unknown().stream().limit(Drift.EDITS_MAX).toList(),
-                compared.orders());
+                compared.orders(),
+                compared.hasLostMost());
         found = drift;
         known = true;
         if (!compared.unknown().isEmpty()) {

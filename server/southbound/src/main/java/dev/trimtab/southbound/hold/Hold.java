@@ -84,13 +84,18 @@ public final class Hold {
         return true;
     }
 
-    /** Says why the hold goes on, unless it has just ended. */
-    public synchronized void keep(String reason) {
+    /** Says why the hold goes on. Returns false if somebody has corrected the backend, which ends the hold. */
+    public synchronized boolean keep(String reason) {
+        if (has(Holds.State.CORRECTED)) {
+            release();
+        }
         if (isOn()) {
             turn.end();
             report.held("held since the restore, because " + reason
                     + ". It gets nothing until you adopt what it has, or run 'trimtab drift " + target + " --correct'");
+            return true;
         }
+        return false;
     }
 
     /**
@@ -110,20 +115,35 @@ public final class Hold {
         }
         table.update(
                 id,
-                entry -> entry.map(
-                        one -> one.state() == Holds.State.RELEASED ? one : new Holds.Entry(Holds.State.HELD, values)));
+                entry -> entry.map(one ->
+                        new Holds.Entry(one.state() == Holds.State.UNREAD ? Holds.State.HELD : one.state(), values)));
         return true;
     }
 
     /**
-     * Ends the hold. The caller wakes the reconciler.
+     * Ends the hold on request. An unread backend is read first, when it is there. The caller wakes the reconciler.
      *
      * @param freesValues whether pools may hand out the values that the backend used
      */
-    public synchronized void release(boolean freesValues) {
+    public synchronized void correct(boolean freesValues) {
+        if (freesValues) {
+            table.remove(id);
+        } else if (has(Holds.State.UNREAD)) {
+            table.put(id, new Holds.Entry(Holds.State.CORRECTED, List.of()));
+        } else if (!has(Holds.State.CORRECTED)) {
+            release();
+        }
+    }
+
+    /** Ends the hold. The caller wakes the reconciler. */
+    public synchronized void release() {
         table.update(
                 id,
-                entry -> entry.filter(one -> !freesValues && !one.values().isEmpty())
+                entry -> entry.filter(one -> !one.values().isEmpty())
                         .map(one -> new Holds.Entry(Holds.State.RELEASED, one.values())));
+    }
+
+    private boolean has(Holds.State state) {
+        return table.get(id).filter(entry -> entry.state() == state).isPresent();
     }
 }

@@ -33,6 +33,9 @@ public final class Holds implements UsedValues {
     enum State {
         /** Held, and nobody knows which values it uses. */
         UNREAD,
+
+        /** Corrected while it was unread. It is released after one more try to read it. */
+        CORRECTED,
         HELD,
         RELEASED
     }
@@ -79,7 +82,7 @@ public final class Holds implements UsedValues {
                 if (entry.state() == State.UNREAD) {
                     throw new Failure.FailedPrecondition(
                                     "no value is allocated while a backend that may get it is held after a restore and cannot be read,"
-                                            + " since it may use the value already. Give the value yourself, or end the hold with 'trimtab drift --correct'")
+                                            + " since it may use the value already. Wait for it, give the value yourself, or accept that risk with 'trimtab drift --correct'")
                             .asException();
                 }
                 used.addAll(entry.values());

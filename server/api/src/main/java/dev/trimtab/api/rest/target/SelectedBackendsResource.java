@@ -5,6 +5,7 @@ import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
+import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.contract.targets.BackendOutcomeDto;
 import dev.trimtab.contract.targets.BackendOutcomesDto;
 import dev.trimtab.contract.targets.DriftDto;
@@ -28,6 +29,7 @@ public record SelectedBackendsResource(
         ReadService reads, BackendService backends, DriftResource drift, Changes changes) {
     private static final int PAGE = 100;
     private static final int PAGE_MAX = 500;
+    private static final int EDITS_MAX = 1000;
     private static final int COMPARED_AT_ONCE = 50;
 
     /** Each has a whole configuration on the heap. */
@@ -60,7 +62,7 @@ public record SelectedBackendsResource(
                 call,
                 true,
                 COMPARED_AT_ONCE,
-                target -> commit(principal, target, backends.adoption(principal, target), options));
+                target -> commit(principal, target, backends.adoption(principal, target, false), options));
     }
 
     public BackendOutcomesDto importAll(Call<?> call) {
@@ -94,7 +96,14 @@ public record SelectedBackendsResource(
         String outcome = result.targets().isEmpty() ? "unchanged" : options.dryRun() ? "would-change" : "committed";
         return new BackendOutcomeDto(target.value(), outcome)
                 .withTransaction(Dtos.nullIfZero(result.index()))
-                .withMessage(change.remark().isEmpty() ? null : change.remark());
+                .withMessage(Dtos.nullIfEmpty(change.remark()))
+                .withEdits(
+                        options.dryRun()
+                                ? TransactionJson.edits(result.targets().values().stream()
+                                        .flatMap(one -> one.edits().stream())
+                                        .limit(EDITS_MAX)
+                                        .toList())
+                                : null);
     }
 
     /** @param isChange whether a missing right on any target refuses the first page */

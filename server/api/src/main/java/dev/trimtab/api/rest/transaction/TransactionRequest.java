@@ -80,6 +80,7 @@ public record TransactionRequest(
             } else if (expansion == null) {
                 throw Json.malformed("only a transaction takes a 'selector'; here an operation needs a 'target'");
             } else {
+                Expansion.refusePatterns(operation.path());
                 List<TargetId> targets = json.has("selector")
                         ? expansion.select(Selector.parse(json.path("selector").asText()))
                         : List.of(operation.target());

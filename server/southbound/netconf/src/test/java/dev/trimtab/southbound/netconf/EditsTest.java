@@ -36,6 +36,7 @@ class EditsTest {
               leaf name { type string; }
               leaf link { type instance-identifier; }
               anydata extra;
+              list rule { key id; ordered-by user; leaf id { type string; } }
               leaf-list hop { type string; ordered-by user; }
               list port {
                 key id;
@@ -61,6 +62,29 @@ class EditsTest {
                         data(present),
                         new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.EVERYWHERE, EditStyle.Move.TWO_EDITS))
                 .main();
+    }
+
+    @Test
+    void insertWritesOnlyTheEntriesThatAreNewOrMoved() throws IOException {
+        var change = new BackendChange(
+                1,
+                List.of(Path.parse("/rule[id=a]"), Path.parse("/rule[id=x]"), Path.parse("/rule[id=moved]")),
+                List.of(),
+                update("/", "{\"m:rule\":[{\"id\":\"new\"},{\"id\":\"moved\"},{\"id\":\"a\"},{\"id\":\"x\"}]}")
+                        .updates());
+        String rule = "<rule xmlns='urn:m'><id>%s</id></rule>";
+
+        List<String> edits = new EditPlan(CODEC, change)
+                .edits(
+                        data(rule.formatted("a") + rule.formatted("x") + rule.formatted("moved")),
+                        new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.EVERYWHERE, EditStyle.Move.INSERT))
+                .main();
+
+        List<XmlElement> written = data(String.join("", edits)).children();
+        assertThat(written).map(entry -> entry.textAt("id")).containsExactly("new", "moved");
+        assertThat(edits.getFirst())
+                .containsSubsequence(
+                        "insert=\"before\"", "[list:id=", "new", "insert=\"before\"", "[list:id=", "moved");
     }
 
     @Test

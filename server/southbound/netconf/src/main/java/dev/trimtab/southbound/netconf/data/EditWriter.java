@@ -1,19 +1,27 @@
 package dev.trimtab.southbound.netconf.data;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.common.collect.Iterators;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.southbound.diff.Unmoved;
 import dev.trimtab.southbound.netconf.xml.XmlText;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the difference of two trees as edits, for the default operation {@code merge}. What the model does not know is never named. */
 record EditWriter(XmlData codec, EditStyle style) {
     private static final String OPERATION = XmlText.attribute("xmlns:nc", XmlText.NETCONF) + " nc:operation=";
-    private static final String LAST =
-            OPERATION + "\"replace\"" + XmlText.attribute("xmlns:yang", XmlText.YANG) + " yang:insert=\"last\"";
+    private static final String INSERT =
+            OPERATION + "\"replace\"" + XmlText.attribute("xmlns:yang", XmlText.YANG) + " yang:insert=";
+    private static final String LAST = INSERT + "\"last\"";
 
     /** The content of one node in the edit that makes room for moves, and in the main one. */
     private record Edits(StringBuilder first, StringBuilder main) {}
@@ -43,6 +51,10 @@ record EditWriter(XmlData codec, EditStyle style) {
     /** From the first entry that is out of place, all of an ordered list are appended. */
     private void compare(
             SchemaNode member, Map<List<String>, DataNode> before, Map<List<String>, DataNode> after, Edits edits) {
+        if (member.orderedByUser() && member.kind() == Kind.LIST && style.move() == EditStyle.Move.INSERT) {
+            insert(before, after, edits);
+            return;
+        }
         Iterator<List<String>> remaining = before.keySet().iterator();
         after.forEach((id, node) -> {
             boolean isInPlace = !member.orderedByUser() || Iterators.contains(remaining, id);
@@ -55,6 +67,32 @@ record EditWriter(XmlData codec, EditStyle style) {
                 move(old, node, edits);
             }
         });
+    }
+
+    /** Only new and moved entries are written, since the others may have nodes that the device hides. */
+    private void insert(Map<List<String>, DataNode> before, Map<List<String>, DataNode> after, Edits edits) {
+        Map<List<String>, Integer> positions = new HashMap<>();
+        before.keySet().forEach(id -> positions.put(id, positions.size()));
+        Set<List<String>> staying = Unmoved.among(after.keySet(), positions);
+        List<DataNode> waiting = new ArrayList<>();
+        after.forEach((id, node) -> {
+            if (staying.contains(id)) {
+                DataNode old = requireNonNull(before.get(id));
+                waiting.forEach(one -> place(before.get(one.id()), one, INSERT + "\"before\"" + codec.key(old), edits));
+                waiting.clear();
+                change(old, node, edits);
+            } else {
+                waiting.add(node);
+            }
+        });
+        waiting.forEach(one -> place(before.get(one.id()), one, before.containsKey(one.id()) ? LAST : "", edits));
+    }
+
+    private void place(@Nullable DataNode old, DataNode node, String attributes, Edits edits) {
+        if (old != null) {
+            requireKnown(old);
+        }
+        edits.main().append(codec.write(node, attributes));
     }
 
     private void change(DataNode old, DataNode node, Edits edits) {
@@ -71,12 +109,16 @@ record EditWriter(XmlData codec, EditStyle style) {
         return content.isEmpty() ? "" : XmlData.element(node.schema(), "", codec.write(node.keys()) + content);
     }
 
-    private void move(DataNode old, DataNode node, Edits edits) {
-        if (old.hasUnknownBelow()) {
+    private static void requireKnown(DataNode moved) {
+        if (moved.hasUnknownBelow()) {
             throw new UnwritableException(
-                    old.schema().path(),
+                    moved.schema().path(),
                     "an entry that has to move has nodes that the model does not know, or that cannot be read");
         }
+    }
+
+    private void move(DataNode old, DataNode node, Edits edits) {
+        requireKnown(old);
         switch (style.move()) {
             case TWO_EDITS -> {
                 edits.first().append(removal(old));

@@ -116,6 +116,25 @@ public final class XmlData {
         return element(schema, all.toString(), text);
     }
 
+    /** The attribute {@code key} that names an entry, with its prefixes. Source: RFC 7950, section 7.8.6. */
+    String key(DataNode entry) {
+        Map<String, String> declared = new TreeMap<>(
+                Map.of("list", entry.schema().qname().getNamespace().toString()));
+        var predicates = new StringBuilder();
+        entry.keys().forEach(key -> {
+            String text = values.write(key, declared);
+            String quote = text.contains("'") ? "\"" : "'";
+            if (text.contains(quote)) {
+                throw new UnwritableException(
+                        entry.schema().path(), "no entry can be put before one whose key has both kinds of quotes");
+            }
+            predicates.append("[list:" + key.schema().name() + "=" + quote + text + quote + "]");
+        });
+        var all = new StringBuilder(XmlText.attribute("yang:key", predicates.toString()));
+        declared.forEach((prefix, namespace) -> all.append(XmlText.attribute("xmlns:" + prefix, namespace)));
+        return all.toString();
+    }
+
     /** An element within that of its parent. */
     static String element(SchemaNode schema, String attributes, CharSequence xml) {
         boolean inherits = requireNonNull(schema.parent()).module().equals(schema.module());

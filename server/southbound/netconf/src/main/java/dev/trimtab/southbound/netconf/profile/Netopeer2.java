@@ -22,11 +22,12 @@ final class Netopeer2 implements Profile {
         return true;
     }
 
-    /** NACM may let an account write entries that it cannot read. For one that does not exist, the answer is {@code data-missing}. */
+    /** NACM may let an account write entries that it cannot read. For one that does not exist, the answer is {@code data-missing}. It takes {@code insert} in the candidate too. */
     @Override
     public EditStyle style(EditStyle usual) {
-        return usual.hidden() == EditStyle.Hidden.NOWHERE
-                ? usual
-                : new EditStyle(usual.removal(), EditStyle.Hidden.EVERYWHERE, usual.move());
+        return new EditStyle(
+                usual.removal(),
+                usual.hidden() == EditStyle.Hidden.NOWHERE ? usual.hidden() : EditStyle.Hidden.EVERYWHERE,
+                EditStyle.Move.INSERT);
     }
 }
