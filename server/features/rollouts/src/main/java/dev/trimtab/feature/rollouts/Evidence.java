@@ -86,11 +86,16 @@ final class Evidence {
             return READY;
         }
         TargetResult answer = answers.get(target);
-        if (answer != null && (answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS)) {
-            return new Report("failed", (answer.wasRefused() ? "refused: " : "differs: ") + answer.message(), false);
-        }
         DataNode state = entries.getOrDefault(target.value(), DataNode.MISSING).at("state");
         String sync = state.text("sync");
+        if (answer != null && (answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS)) {
+            boolean isCorrected = sync.equals("in-sync")
+                    && state.text("applied-revision").equals(answer.revision().toString())
+                    && !answer.wasRefused();
+            return isCorrected
+                    ? READY
+                    : new Report("failed", (answer.wasRefused() ? "refused: " : "differs: ") + answer.message(), false);
+        }
         boolean isConfirmed = answer != null || !latest.containsKey(target);
         if (sync.equals("held")
                 || sync.equals("unreachable")

@@ -2,7 +2,6 @@ package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
@@ -194,7 +193,7 @@ record Orders(Kernel kernel, Subjects subjects) {
                 .put("soak-time", seconds(settings, "soak"))
                 .put("ready-timeout", seconds(settings, "within"))
                 .put("max-absent", absent.endsWith("%") ? Math.ceilDiv(places * number, 100) : number);
-        return policy.set("wave", Rollout.JSON.valueToTree(new Policy(MissingNode.getInstance()).waves()));
+        return policy;
     }
 
     private static double seconds(JsonNode settings, String name) {

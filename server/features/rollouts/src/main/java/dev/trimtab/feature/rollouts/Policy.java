@@ -2,6 +2,7 @@ package dev.trimtab.feature.rollouts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -32,6 +33,14 @@ record Policy(JsonNode entry) {
                                 wave.path("group").asText(wave.path("selector").asText()),
                                 wave.path("percent").asInt()))
                         .toList();
+    }
+
+    /** The same with the usual waves, if it names none. That of a bundle is then one wave, as it always was. */
+    Policy withWaves() {
+        return entry instanceof ObjectNode own && !own.has("wave")
+                ? new Policy(own.deepCopy()
+                        .set("wave", Rollout.JSON.valueToTree(new Policy(MissingNode.getInstance()).waves())))
+                : this;
     }
 
     Duration readyTimeout() {

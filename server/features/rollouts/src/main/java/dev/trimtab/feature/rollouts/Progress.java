@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A rollout as people see it: its instance, and how its members are now. */
 public final class Progress {
+    /** In the context, once the members have confirmed that. Somebody may skip the steps that go back. */
+    static final String WENT_BACK = "wentBack";
+
     private final Instance instance;
     private final @Nullable Rollout rollout;
     private final JsonNode memo;
@@ -140,7 +143,13 @@ public final class Progress {
             case FAILED -> Status.FAILED;
             case COMPLETED ->
                 !isOfBundle() && rollout != null && rollout.problem() != null ? Status.ABORTED : Status.COMPLETED;
-            case COMPENSATED -> Status.ROLLED_BACK;
+            case COMPENSATED ->
+                isOfBundle()
+                                || rollout == null
+                                || rollout.wave() == 0
+                                || instance.state().context().has(WENT_BACK)
+                        ? Status.ROLLED_BACK
+                        : Status.ABORTED;
             case CANCELLED -> isFinished() ? Status.COMPLETED : Status.ABORTED;
         };
     }
@@ -149,7 +158,11 @@ public final class Progress {
     public Optional<String> message() {
         Optional<String> problem = Optional.ofNullable(instance.state().problem())
                 .map(Problem::toString)
-                .or(() -> rollout().map(Rollout::problem));
+                .or(() -> rollout().map(Rollout::problem))
+                .or(() -> rollout()
+                        .filter(one -> !isOfBundle() && !one.failed().isEmpty())
+                        .map(one -> "failed within the budget: "
+                                + HealthCheck.names(one.failed().keySet())));
         return Stream.concat(problem.stream(), rollout().filter(_ -> !isOfBundle()).map(Rollout::note).stream())
                 .reduce((first, second) -> first + "; " + second);
     }
@@ -187,7 +200,12 @@ public final class Progress {
             return WaveStatus.DONE;
         }
         if (wave < rollout.wave()) {
-            return state.undoing() ? WaveStatus.ROLLED_BACK : WaveStatus.DONE;
+            if (!state.undoing()) {
+                return WaveStatus.DONE;
+            }
+            return status() == Status.FAILED || status() == Status.ABORTED
+                    ? WaveStatus.STOPPED
+                    : WaveStatus.ROLLED_BACK;
         }
         if (state.undoing() || state.status() != State.Status.RUNNING) {
             return WaveStatus.STOPPED;

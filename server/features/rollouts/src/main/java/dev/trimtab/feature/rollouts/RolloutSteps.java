@@ -307,7 +307,7 @@ public final class RolloutSteps {
                     502,
                     "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
         }
-        ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode(), away);
+        ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), away);
         return new Done(
                 answer,
                 late.isEmpty()

@@ -99,7 +99,15 @@ public final class Rollouts {
      */
     Optional<Progress> start(Principal principal, @Nullable String given, String request, Supplier<Order> ordering) {
         InstanceStarter starter = workflows.starter();
-        starter.requireStartable(principal, OF_CHANGES);
+        try {
+            starter.requireStartable(principal, OF_CHANGES);
+        } catch (FailureException e) {
+            throw e.failure() instanceof Failure.NotFound
+                    ? new Failure.Denied(principal.subject() + " may not start a rollout: that needs the workflow "
+                                    + OF_CHANGES + " and its groups, by default operator")
+                            .asException()
+                    : e;
+        }
         String key = given == null ? UUID.randomUUID().toString() : given;
         String id = InstanceStarter.keyedId(principal, key);
         if (!starter.hasStarted(principal, key)) {

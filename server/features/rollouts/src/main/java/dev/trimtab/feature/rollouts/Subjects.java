@@ -97,7 +97,7 @@ final class Subjects {
                 kernel,
                 order,
                 rollout,
-                new Policy(policy),
+                new Policy(policy).withWaves(),
                 new Evidence(kernel, made, updated, order.isOfPlaces()),
                 reader);
         return order.template() == null

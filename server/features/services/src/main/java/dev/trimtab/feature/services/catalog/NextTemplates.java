@@ -10,13 +10,19 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Keeps a new version of a template in the container {@code next} of its service. */
 public record NextTemplates(CatalogReader catalogs, Targets targets) implements TemplateVersions {
     @Override
     public Effect.Write give(String service, String template, Collection<String> more) {
         ObjectNode next = JsonNodeFactory.instance.objectNode().put("template", template);
-        more.forEach(next.putArray("target")::add);
+        // An update replaces a leaf-list.
+        Set<String> all = new TreeSet<>(more);
+        Optional.ofNullable(definition(service).next()).ifPresent(present -> all.addAll(present.targets()));
+        all.forEach(next.putArray("target")::add);
         return new Effect.Write("update", TargetId.SYSTEM.value(), path(service, "next"), next);
     }
 
@@ -30,11 +36,15 @@ public record NextTemplates(CatalogReader catalogs, Targets targets) implements 
 
     @Override
     public boolean hasTwo(String service) {
+        return definition(service).next() != null;
+    }
+
+    private Definition definition(String service) {
         Definition definition = catalogs.in(targets).definitions().get(service);
         if (definition == null) {
             throw new Failure.NotFound("there is no service " + service).asException();
         }
-        return definition.next() != null;
+        return definition;
     }
 
     private static String path(String service, String child) {
