@@ -36,7 +36,8 @@ export class TargetsFromFile {
     const text = (name: string) => (data.get(name) as string).trim();
     const file = data.get('file') as File;
     const named = ['credentials', 'protocol', 'port', 'profile'].filter(text).map(name => `${name}=${text(name)}`);
-    const defaults = [text('model'), ...named, text('defaults')].filter(Boolean).join(',');
+    const model = text('model') || (text('version') && `version=${text('version')}`);
+    const defaults = [model, ...named, text('defaults')].filter(Boolean).join(',');
     const flags = Object.fromEntries(FLAGS.map(name => [name, data.has(name)]));
     this.order.set(file.name ? { file, query: { defaults, columns: text('columns'), ...flags } } : undefined);
   }

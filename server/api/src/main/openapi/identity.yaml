@@ -450,6 +450,8 @@ paths:
           in: query
           description: Only events before this one; `next` of the page before.
           schema: {type: integer, format: int64, minimum: 1}
+        - {$ref: '#/components/parameters/selector'}
+        - {name: target, in: query, description: 'Only what names this target, also a removed one. Not with `selector`.', schema: {type: string}}
         - {name: user, in: query, description: Only what this user did., schema: {type: string}}
         - name: action
           in: query

@@ -799,8 +799,8 @@ components:
             required: [target, outcome]
             properties:
               target: {type: string}
-              outcome: {type: string, enum: [same, differs, unknown, correcting, committed, would-change, unchanged, failed]}
-              message: {type: string, description: 'Why it failed, or what was left out.'}
+              outcome: {type: string, enum: [same, differs, unknown, correcting, committed, would-change, unchanged, awaits-approval, failed]}
+              message: {type: string, description: 'Why it failed, which approval it waits for, or what was left out.'}
               transaction: {type: integer, format: int64}
               drift: {$ref: '#/components/schemas/Drift'}
               edits: {type: array, description: 'Of a dry run: the first 1,000 edits of the configuration.', items: {$ref: '#/components/schemas/ApiEdit'}}

@@ -55,6 +55,7 @@ paths:
           in: query
           description: Only transactions before this one; `next` of the page before.
           schema: {type: integer, format: int64, minimum: 1}
+        - {$ref: '#/components/parameters/selector'}
         - name: target
           in: query
           description: Only those that changed this target.

@@ -23,7 +23,7 @@ class AskTest {
 
             assertThat(run.out().lines())
                     .containsExactly("target,path,v,not checked", "c,,,why", "a,/p,-1,", "b,/p,'@x,");
-            assertThat(run).isEqualTo(new CommandRun(3, run.out(), "not checked on 1 (c): why\n"));
+            assertThat(run).isEqualTo(new CommandRun(3, run.out(), "not checked on c: why\n"));
         }
     }
 }

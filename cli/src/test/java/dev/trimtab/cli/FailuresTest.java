@@ -64,16 +64,17 @@ class FailuresTest {
     }
 
     @Test
-    void refusalsOfSeveralBackendsHaveALineEach() throws IOException {
+    void refusalShowsTheOutcomeOfEachTarget() throws IOException {
         CommandRun run = answered(502, """
                 {"detail": "transaction 7 is committed, but a target refused it", "targets": [
                   {"target": "a", "status": "refused", "reason": "full"}, {"target": "b", "status": "applied"},
-                  {"target": "c", "status": "refused", "reason": "locked"}]}""");
+                  {"target": "c", "status": "unreachable"}]}""");
 
         assertThat(run).isEqualTo(new CommandRun(1, "", """
                 trimtab: transaction 7 is committed, but a target refused it
-                  a: full
-                  c: locked
+                  a, refused: full
+                  b, applied
+                  c, unreachable
                 """));
     }
 

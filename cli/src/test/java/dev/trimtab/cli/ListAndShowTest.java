@@ -12,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ListAndShowTest {
-    private static final String AUDIT = "GET /api/v1/audit?limit=100&text=acme";
 
     @TempDir
     Path folder;
@@ -44,35 +43,15 @@ class ListAndShowTest {
         assertThat(run(noun).out()).contains("lab", "acme-2");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "update acme /site, true",
-        "read acme, true",
-        "confirm commit 'one' of acme, true",
-        "destructive effect of acme at core: gone, true",
-        "POST /api/v1/targets/acme/drift, true",
-        "GET /aether/v2.1.x/acme/site, true",
-        "create system /system/targets/target[name=acme], true",
-        "update acme-2 /site, false",
-        "update lab /site[site-id=acme], false",
-        "PATCH /api/v1/users/acme, false"
-    })
-    void auditFindsTheTargetAndNotItsNamesakes(String what, boolean isFound) {
-        server.answer(AUDIT, 200, "{\"events\": [{\"what\": [\"" + what + "\"]}]}");
-
-        assertThat(run("audit -t acme").out().contains(what)).isEqualTo(isFound);
-    }
-
     @Test
-    void auditReadsPagesUntilItHasEnough() {
-        server.answer(AUDIT, 200, """
-                {"events": [{"what": ["update acme /a"]}, {"what": ["update acme-2 /b"]}], "next": 7}""");
-        server.answer(AUDIT.replace("?", "?before=7&"), 200, """
-                {"events": [{"what": ["update acme /c"]}, {"what": ["update acme /d"]}], "next": 3}""");
+    void auditDescribesAChangeByTheTargetThatIsAskedFor() {
+        server.answer("GET /api/v1/audit?limit=20&target=acme", 200, """
+                {"events": [{"what": ["update lab /a", "update acme /b"], "count": 2},
+                  {"what": ["update lab /c"], "count": 600, "targets": ["acme", "lab"]}]}""");
 
-        assertThat(run("audit list -t acme --limit 2 -o json").out())
-                .contains("/a", "/c")
-                .doesNotContain("/b", "/d", "next");
+        assertThat(run("audit -t acme").out())
+                .contains("update acme /b and 1 more", "a large change that includes acme")
+                .doesNotContain("lab");
     }
 
     @Test

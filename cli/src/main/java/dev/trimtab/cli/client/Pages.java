@@ -7,8 +7,6 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.Json;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Reads a list that the server gives in pages, the newest first. */
 public final class Pages {
@@ -17,26 +15,16 @@ public final class Pages {
     private final ApiClient api;
     private final Call<?, ?> list;
     private final String member;
-    private final @Nullable Predicate<JsonNode> condition;
 
     /**
      * @param list the request for the list, with its filters
      * @param member where its document has the entries
      */
     public Pages(ApiClient api, Call<?, ?> list, String member) {
-        this(api, list, member, null);
-    }
 
-    private Pages(ApiClient api, Call<?, ?> list, String member, @Nullable Predicate<JsonNode> condition) {
         this.api = api;
         this.list = list;
         this.member = member;
-        this.condition = condition;
-    }
-
-    /** With a filter that the server does not have. It reads full pages, and gives no {@code next} if it stops inside one. */
-    public Pages where(Predicate<JsonNode> test) {
-        return new Pages(api, list, member, test);
     }
 
     /**
@@ -63,12 +51,10 @@ public final class Pages {
         String next = before;
         int shortPages = 0;
         do {
-            int wanted = condition == null || limit < 1 ? Math.min(PAGE, limit - entries.size()) : PAGE;
+            int wanted = Math.min(PAGE, limit - entries.size());
             page = list.query("limit", wanted).filter("before", next).json(api);
-            page.path(member)
-                    .valueStream()
-                    .filter(entry -> condition == null || condition.test(entry))
-                    .forEach(entries::add);
+            page.path(member).forEach(entries::add);
+
             shortPages += page.path(member).size() < wanted ? 1 : 0;
             for (JsonNode gap : page.path("missing")) {
                 if (gaps.add(gap)) {
@@ -78,10 +64,7 @@ public final class Pages {
             next = page.path("next").asText();
         } while (!next.isEmpty() && entries.size() < limit && shortPages < shortPagesMax);
         page.properties().forEach(property -> all.putIfAbsent(property.getKey(), property.getValue()));
-        while (entries.size() > limit) {
-            entries.remove(limit);
-            all.remove("next");
-        }
+
         return all;
     }
 }

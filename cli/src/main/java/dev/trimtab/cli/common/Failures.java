@@ -3,6 +3,7 @@ package dev.trimtab.cli.common;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.common.OutputOptions.Form;
+import dev.trimtab.cli.text.ChangeText;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.Json;
 import dev.trimtab.client.NoAnswerException;
@@ -10,6 +11,7 @@ import dev.trimtab.client.Problem;
 import dev.trimtab.client.Problem.Violation;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.ApiTargetChangeDto;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.nio.file.FileSystemException;
@@ -124,9 +126,11 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         if (problem.document().path("faults").size() > 1) {
             problem.document().path("faults").forEach(fault -> lines.add("  " + fault(fault)));
         }
-        if (problem.refusals().size() > 1) {
-            problem.refusals()
-                    .forEach(refusal -> lines.add(Plain.safe("  " + refusal.target() + ": " + refusal.reason())));
+        JsonNode targets = problem.document().path("targets");
+        if (!problem.refusals().isEmpty() && targets.size() > 1) {
+            ChangeText.outcomes(
+                            targets.valueStream().map(ApiTargetChangeDto::of).toList())
+                    .forEach(line -> lines.add("  " + line));
         }
         if (problem.conflicts().size() > 1) {
             problem.conflicts()

@@ -100,11 +100,7 @@ public final class RowsOutput {
         var lines =
                 new Lines().addIf(answer.count() != null, "matches: {}; targets: {}", answer.count(), answer.targets());
         for (UncheckedTargetsDto some : answer.uncheckedOrEmpty()) {
-            lines.add(
-                    "not checked on {} ({}): {}",
-                    some.targets().size(),
-                    ChangeText.names(some.targets()),
-                    some.reason());
+            lines.add("not checked on {}: {}", ChangeText.names(some.targets()), some.reason());
         }
         return lines.addPresent("the next page: --after '{}'; -o csv has all", answer.next())
                 .toList();

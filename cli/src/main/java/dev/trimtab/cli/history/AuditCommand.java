@@ -14,23 +14,9 @@ import dev.trimtab.contract.identity.AuditGapDto;
 import dev.trimtab.contract.identity.AuditPageDto;
 import dev.trimtab.contract.identity.IdentityApi;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** {@code audit}. */
 public final class AuditCommand {
-    /** Only a large change lists its targets. These are the places where the text of an event names one. */
-    private static final String BEFORE_TARGET = String.join(
-            "|",
-            "^(?:create|update|replace|delete|allocate|require|read|call) ",
-            "^(?:destructive effect|\\w+ commit '.*') of ",
-            "^[A-Z]+ /api/v1/(?:\\S+/)?targets/",
-            "^[A-Z]+ /[^/]+/v\\d+\\.[^/]+/",
-            " /system/targets/target\\[name=");
-
-    private static final Pattern TARGET = Pattern.compile("(?=(?:" + BEFORE_TARGET + ")([a-z0-9.-]+))");
-
     private AuditCommand() {}
 
     public static void declare(Declaration audit) {
@@ -46,37 +32,35 @@ public final class AuditCommand {
         var until = audit.option("--until TIME", "only earlier");
         audit.printsJson(
                 api -> {
-                    var search = Call.of(IdentityApi.LIST_AUDIT_EVENTS)
+                    var search = selector.addTo(Call.of(IdentityApi.LIST_AUDIT_EVENTS))
+                            .filter("target", target.get())
                             .filter("user", user.get())
                             .filter("action", action.get())
                             .filter("outcome", outcome.get())
-                            .filter("text", text.get().isEmpty() ? target.get() : text.get())
+                            .filter("text", text.get())
                             .filter("since", since.get())
                             .filter("until", until.get());
-                    var pages = new Pages(api, search, "events");
+
                     if (selector.isGiven() && !target.get().isEmpty()) {
                         throw new WrongInputException("--target and --selector exclude each other");
                     }
-                    Set<String> targets = selector.isGiven()
-                            ? selector.names(api)
-                            : target.get().isEmpty() ? Set.of() : Set.of(target.get());
-                    JsonNode list = (targets.isEmpty()
-                                    ? pages
-                                    : pages.where(event ->
-                                            targets(AuditEventDto.of(event)).anyMatch(targets::contains)))
-                            .newest(limit.get());
+                    JsonNode list = new Pages(api, search, "events").newest(limit.get());
                     warnings(AuditPageDto.of(list)).forEach(audit.terminal()::warn);
                     return list;
                 },
-                list -> table(AuditPageDto.of(list)));
+                list -> table(AuditPageDto.of(list), target.get()));
     }
 
-    private static Stream<String> targets(AuditEventDto event) {
-        return Stream.concat(
-                event.targetsOrEmpty().stream(),
-                event.what().stream()
-                        .flatMap(text -> TARGET.matcher(text).results())
-                        .map(match -> match.group(1)));
+    /** A large change has the texts of only its first operations, which may be of other targets. */
+    private static String what(AuditEventDto event, String target) {
+        List<String> own = event.what().stream()
+                .filter(text -> text.contains(" " + target + " ") || text.contains("[name=" + target + "]"))
+                .toList();
+        if (own.isEmpty() && event.targetsOrEmpty().contains(target)) {
+            return "a large change that includes " + target;
+        }
+        return (own.isEmpty() ? event.what() : own).stream().findFirst().orElse("")
+                + (event.count() > 1 ? " and " + (event.count() - 1) + " more" : "");
     }
 
     private static List<String> warnings(AuditPageDto list) {
@@ -92,18 +76,17 @@ public final class AuditCommand {
         return lines.toList();
     }
 
-    private static List<String> table(AuditPageDto list) {
+    private static List<String> table(AuditPageDto list, String target) {
         var table = new Table("time", "who", "from", "outcome", "transaction", "what");
         for (AuditEventDto event : list.events()) {
-            String what = (event.what().isEmpty() ? "" : event.what().getFirst())
-                    + (event.count() > 1 ? " and " + (event.count() - 1) + " more" : "");
+
             table.row(
                     event.time(),
                     event.user(),
                     event.edge() + " " + event.address(),
                     event.outcome(),
                     event.transaction(),
-                    what);
+                    what(event, target));
         }
         return table.lines();
     }

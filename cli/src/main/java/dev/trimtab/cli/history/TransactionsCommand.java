@@ -20,7 +20,6 @@ import dev.trimtab.contract.transactions.TransactionPageDto;
 import dev.trimtab.contract.transactions.TransactionTargetDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** {@code transactions [[show] N]}. */
@@ -48,21 +47,15 @@ public final class TransactionsCommand {
         OutputOptions output = command.output();
         command.runs(api -> {
             if (index.get().isEmpty() && !timeline.get()) {
-                var search = Call.of(TransactionsApi.LIST_TRANSACTIONS)
+                var search = selector.addTo(Call.of(TransactionsApi.LIST_TRANSACTIONS))
                         .filter("target", target.get())
                         .filter("path", path.get().map(ConfigPath::text).orElse(""))
                         .filter("principal", principal.get())
                         .filter("comment", comment.get())
                         .filter("since", since.get())
                         .filter("until", until.get());
-                var pages = new Pages(api, search, "transactions");
-                if (selector.isGiven()) {
-                    Set<String> names = selector.names(api);
-                    pages = pages.where(one -> one.path("targets")
-                            .valueStream()
-                            .anyMatch(part -> names.contains(part.path("target").asText())));
-                }
-                JsonNode list = pages.newest(limit.get(), before.get(), SHORT_PAGES_MAX);
+                JsonNode list =
+                        new Pages(api, search, "transactions").newest(limit.get(), before.get(), SHORT_PAGES_MAX);
                 output.print(list, () -> table(TransactionPageDto.of(list), limit.get()));
             } else if (!index.get().matches("\\d+")) {
                 throw new WrongInputException("name one transaction by its number: transactions show N");

@@ -53,7 +53,7 @@ record SelectedBackends(Terminal terminal, OutputOptions output) {
             }
         }
         List<String> words = outcomes.stream().map(BackendOutcomeDto::outcome).toList();
-        return words.contains("failed")
+        return words.contains("failed") || words.contains("awaits-approval")
                 ? ExitCode.REFUSED
                 : words.contains("unknown") ? ExitCode.NO_VERDICT : ExitCode.OK;
     }

@@ -65,7 +65,8 @@ public final class ChangeText {
         return withAllocated(lines.toList(), change);
     }
 
-    private static List<String> outcomes(List<ApiTargetChangeDto> targets) {
+    /** A line for each target; for many, a line for each outcome. */
+    public static List<String> outcomes(List<ApiTargetChangeDto> targets) {
         if (targets.size() <= LISTED_MAX) {
             return targets.stream().map(ChangeText::target).toList();
         }

@@ -153,7 +153,8 @@ final class CoreRoutes {
         routes.answer(IdentityApi.CREATE_TOKEN, accounts::createToken);
         routes.handle(IdentityApi.REVOKE_TOKEN, accounts::revokeToken);
         routes.answerJson(
-                IdentityApi.LIST_AUDIT_EVENTS, new AuditResource(services.base().audit())::list);
+                IdentityApi.LIST_AUDIT_EVENTS,
+                new AuditResource(services.base().audit(), services.kernel().reads())::list);
     }
 
     private void targets() {
@@ -210,7 +211,8 @@ final class CoreRoutes {
     }
 
     private void transactions() {
-        var transactions = new TransactionResource(services.history(), api.json(), changes);
+        var transactions =
+                new TransactionResource(services.history(), services.kernel().reads(), api.json(), changes);
         routes.answer(TransactionsApi.LIST_TRANSACTIONS, transactions::list);
         routes.handle(TransactionsApi.COMMIT_TRANSACTION, new TransactionWrites(changes, services.changeSets())::post);
         routes.answer(TransactionsApi.GET_TRANSACTION, transactions::get);

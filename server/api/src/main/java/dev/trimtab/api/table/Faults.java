@@ -6,6 +6,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,8 +15,10 @@ public final class Faults {
 
     private final int listedMax;
 
-    private final List<String> listed = new ArrayList<>();
+    private final List<Fault> listed = new ArrayList<>();
     private int count;
+
+    private record Fault(int line, String cause) {}
 
     /** @param listedMax the others are only counted */
     public Faults(int listedMax) {
@@ -29,7 +32,7 @@ public final class Faults {
 
     public void add(int line, String cause) {
         if (++count <= listedMax) {
-            listed.add("line " + line + ": " + cause);
+            listed.add(new Fault(line, cause));
         }
     }
 
@@ -41,13 +44,17 @@ public final class Faults {
         return count == 0;
     }
 
-    /** Refuses the file, with a violation at {@code list} for each fault. */
+    /** Refuses the file, with a violation at {@code list} for each fault, in the order of the lines. */
     public FailureException refusal(TargetId target, Path list) {
         Stream<String> more =
                 count > listedMax ? Stream.of((count - listedMax) + " more faults are not listed") : Stream.empty();
         return new Failure.Invalid(
                         target,
-                        Stream.concat(listed.stream(), more)
+                        Stream.concat(
+                                        listed.stream()
+                                                .sorted(Comparator.comparingInt(Fault::line))
+                                                .map(fault -> "line " + fault.line() + ": " + fault.cause()),
+                                        more)
                                 .map(message -> new Violation(list, "file", null, message, null))
                                 .toList())
                 .asException();

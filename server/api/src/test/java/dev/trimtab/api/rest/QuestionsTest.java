@@ -131,6 +131,14 @@ final class QuestionsTest {
         assertThat(unchecked(after)).doesNotContain("\"probe\"");
     }
 
+    @Test
+    void columnOfStateNeedsNoReport() {
+        Answer answer = ask("admin", "/door", "config/open = true", "&fields=state/open");
+
+        assertThat(rows(answer)).containsExactly("probe/door");
+        assertThat(unchecked(answer)).doesNotContain("\"probe\"");
+    }
+
     private void report(String path, String json) {
         rest.platform
                 .kernel()

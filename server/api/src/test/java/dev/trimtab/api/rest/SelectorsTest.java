@@ -11,6 +11,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.transaction.Expansion;
 import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lists and changes of many targets at once. */
 final class SelectorsTest {
@@ -147,6 +150,18 @@ final class SelectorsTest {
     }
 
     @Test
+    void wildcardOfADeleteSkipsHiddenEntriesOnlyWithASelector() {
+        commit("{'operation': 'update', 'target': 'acme', 'path': '/site', 'value':"
+                + " [{'site-id': 'berlin', 'description': 'own'}, {'site-id': 'paris', 'description': 'hidden'}]}");
+        String delete = "{'operation': 'delete', 'path': '/site[site-id=*]/description', ";
+
+        assertThat(as("berliner", delete + "'target': 'acme'}").status()).isEqualTo(403);
+        assertThat(as("berliner", delete + "'selector': 'region'}").status()).isEqualTo(201);
+        assertThat(rest.get("/aether/v2.1.x/acme/site").json().findValuesAsText("description"))
+                .containsExactly("hidden");
+    }
+
+    @Test
     void faultsRefuseTheWholeChange() {
         Answer invalid = as("admin", set("region=south", QCI, 7) + "," + set("region=north", QCI, 1000));
 
@@ -201,9 +216,27 @@ final class SelectorsTest {
                 .asLong();
 
         for (String target : List.of("t1000", "t1500", "t2099")) {
-            assertThat(rest.get("/api/v1/audit?text=" + target).json().findValuesAsText("transaction"))
+            assertThat(rest.get("/api/v1/audit?target=" + target).json().findValuesAsText("transaction"))
                     .containsExactly("" + index, "" + (index - 1));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/v1/audit", TRANSACTIONS})
+    void historyTakesASelector(String list) {
+        List<String> south = new ArrayList<>();
+        for (int qci = 3; qci < 6; qci++) {
+            south.addFirst(
+                    commit(set("region=south", QCI, qci)).path("transaction").asText());
+            commit(set("region=north", QCI, qci));
+        }
+        String query = list + "?selector=region=south&limit=";
+        JsonNode first = rest.get(query + 2).json();
+
+        assertThat(first.findValuesAsText("transaction")).isEqualTo(south.subList(0, 2));
+        assertThat(rest.get(query + "1&before=" + first.path("next")).json().findValuesAsText("transaction"))
+                .containsExactly(south.getLast());
+        assertThat(rest.get(list + "?selector=region=west").status()).isEqualTo(404);
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.api.rest.http.Urls;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,6 +87,7 @@ final class TargetImportTest {
 
         assertThat(faults(answer))
                 .map(text -> text.replaceFirst("(:.*?)[:,].*", "$1"))
+                .isSortedAccordingTo(Comparator.comparing(text -> text.substring(0, 6)))
                 .containsExactlyInAnyOrder(
                         "line 3: column name",
                         "line 3: column port",
@@ -95,6 +97,19 @@ final class TargetImportTest {
                         "line 6: column protocol",
                         "line 7: the target");
         assertThat(rest.get("/api/v1/targets/good").status()).isEqualTo(404);
+    }
+
+    @Test
+    void newTargetAtTheAddressAndPortOfAnotherIsPointedOut() {
+        add(PROBES, "name,address\na,192.0.2.1");
+
+        assertThat(add(PROBES, "name,address,port\nb,192.0.2.1,\nc,192.0.2.1,6030")
+                        .json()
+                        .path("notes"))
+                .map(JsonNode::asText)
+                .singleElement()
+                .asString()
+                .startsWith("line 2: b is new, but a has the address 192.0.2.1 and the port 9339");
     }
 
     @Test
@@ -120,7 +135,7 @@ final class TargetImportTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        dry-run                  | name,ip  | new targets need a model
+        dry-run                  | name,ip  | line 2: a is a new target
         defaults=prot=1          | name,ip  | is no leaf
         defaults=port=0          | name,ip  | the default of port
         defaults=port            | name,ip  | NAME=VALUE

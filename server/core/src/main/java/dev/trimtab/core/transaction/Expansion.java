@@ -60,21 +60,20 @@ public final class Expansion {
         }
     }
 
-    /** Whether {@link #of} looks for the entries that an operation's path matches. A delete finds them when it is carried out. */
+    /** Whether an operation for one named target needs {@link #of}. Such a delete finds its entries when it is carried out. */
     public static boolean hasWildcard(Operation operation) {
         return !(operation instanceof Operation.Delete) && wildcardDepth(operation.path()) > 0;
     }
 
     /**
-     * The operation for each entry that its wildcards match now and that the principal sees; none if there is no such entry. Each comes
+     * The operation for each entry that its wildcards match now and that the principal sees; none if there is no such entry. Each but a delete comes
      * after a condition, so that an entry which is deleted meanwhile is not created again.
      *
      * @throws FailureException with {@code Malformed} as soon as all operations so far are more than a command may have
      */
     public List<Operation> of(Operation operation) {
-        if (!hasWildcard(operation)) {
-            charge(operation);
-            return List.of(operation);
+        if (wildcardDepth(operation.path()) == 0) {
+            return asItIs(operation);
         }
         List<PathElement> elements = operation.path().elements();
         int depth = wildcardDepth(operation.path());
@@ -85,15 +84,24 @@ public final class Expansion {
             for (PathElement below : elements.subList(depth, elements.size())) {
                 path = path.child(below);
             }
-            all.add(new Operation.Require(operation.target(), entry));
+            if (!(operation instanceof Operation.Delete)) {
+                all.add(new Operation.Require(operation.target(), entry));
+            }
             all.add(operation.at(operation.target(), path));
         }
         return all;
     }
 
-    /** {@link #of} each of them. */
+    /** For operations that name their targets: {@link #of} each that {@link #hasWildcard}, and the others as they are. */
     public List<Operation> ofAll(List<Operation> operations) {
-        return operations.stream().flatMap(operation -> of(operation).stream()).toList();
+        return operations.stream()
+                .flatMap(operation -> (hasWildcard(operation) ? of(operation) : asItIs(operation)).stream())
+                .toList();
+    }
+
+    private List<Operation> asItIs(Operation operation) {
+        charge(operation);
+        return List.of(operation);
     }
 
     private List<Path> entries(TargetId target, Path pattern) {

@@ -106,9 +106,8 @@ final class ModelQuestion {
     }
 
     RowQuestion.Result ask(VisibleTarget target) {
-        String gap = content == Content.ALL && target.view().reported().isEmpty() ? "the state is not known" : "";
-        if (needsState && !gap.isEmpty()) {
-            return RowQuestion.Result.unknown(gap);
+        if (needsState && target.view().reported().isEmpty()) {
+            return RowQuestion.Result.unknown("the state is not known");
         }
         List<Entries> all;
         try {
@@ -134,7 +133,7 @@ final class ModelQuestion {
                 }
             }
         }
-        return unreported(all).map(RowQuestion.Result::unknown).orElse(new RowQuestion.Result(rows, gap));
+        return unreported(all).map(RowQuestion.Result::unknown).orElse(new RowQuestion.Result(rows, ""));
     }
 
     private static boolean isReadable(Map<String, LeafPath> leaves, VisibleList sight, DataContainerNode entry) {

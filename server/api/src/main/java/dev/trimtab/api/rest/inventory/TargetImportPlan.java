@@ -1,6 +1,7 @@
 package dev.trimtab.api.rest.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.http.Json;
@@ -12,10 +13,12 @@ import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,7 @@ import java.util.Map;
 /** What the devices of a file change in {@code system}. What cannot be stored becomes a fault of the table. */
 final class TargetImportPlan {
     private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(false, true, Content.CONFIG, 0);
+    private static final int PORT_DEFAULT = 9339;
     private static final List<String> MODEL = List.of("model", "version");
 
     private final DeviceTable table;
@@ -30,6 +34,9 @@ final class TargetImportPlan {
     private final Map<String, JsonNode> defaults;
     private final boolean updates;
     private final Map<String, JsonNode> entries = new LinkedHashMap<>();
+    /** A target for each address and port. */
+    private final Map<String, String> endpoints = new HashMap<>();
+
     private int added;
     private int updated;
 
@@ -41,6 +48,12 @@ final class TargetImportPlan {
     }
 
     void compareWith(VisibleTarget system) {
+        for (Match match : system.find(TargetOperations.list().child("connection"), Content.CONFIG, false)) {
+            JsonNode connection = Json.read(system.json(match, WITH_DEFAULTS));
+            endpoints.putIfAbsent(
+                    endpoint(connection.path(TargetFields.ADDRESS), connection.path("port")),
+                    match.instance().path().parent().elements().getLast().keys().getOrDefault(TargetFields.NAME, ""));
+        }
         for (DeviceTable.Device device : table.devices) {
             system.find(TargetOperations.path(new TargetId(device.name())), Content.CONFIG, false).stream()
                     .findFirst()
@@ -60,7 +73,8 @@ final class TargetImportPlan {
     private void add(DeviceTable.Device device) {
         for (String field : MODEL) {
             if (!table.headings.containsKey(field) && !defaults.containsKey(field)) {
-                throw Faults.unreadable("new targets need a " + field + "; give it as a default, or in a column");
+                throw Faults.unreadable("line " + device.line() + ": " + device.name()
+                        + " is a new target; correct the name, or give its " + field + " as a default or in a column");
             }
         }
         Map<String, JsonNode> values = new LinkedHashMap<>(defaults);
@@ -68,8 +82,21 @@ final class TargetImportPlan {
         if (!values.containsKey(TargetFields.ADDRESS) && !values.containsKey("adapter")) {
             table.note("No column is an address, so the new targets have no connection.");
         }
+        JsonNode address = values.get(TargetFields.ADDRESS);
+        if (address != null) {
+            String endpoint = endpoint(address, values.getOrDefault("port", MissingNode.getInstance()));
+            String other = endpoints.putIfAbsent(endpoint, device.name());
+            if (other != null) {
+                table.note("line " + device.line() + ": " + device.name() + " is new, but " + other + " has " + endpoint
+                        + " too; is it the same device?");
+            }
+        }
         write(device, values);
         added++;
+    }
+
+    private static String endpoint(JsonNode address, JsonNode port) {
+        return "the address " + address.asText() + " and the port " + port.asInt(PORT_DEFAULT);
     }
 
     private void update(DeviceTable.Device device, JsonNode stored) {

@@ -135,7 +135,9 @@ public record SelectedBackendsResource(
         try {
             return work.apply(target);
         } catch (FailureException e) {
-            return new BackendOutcomeDto(target.value(), "failed")
+            boolean waits = e.failure() instanceof Failure.ApprovalRequired required
+                    && !required.request().isEmpty();
+            return new BackendOutcomeDto(target.value(), waits ? "awaits-approval" : "failed")
                     .withMessage(Problems.of(e.failure()).detail());
         }
     }

@@ -13,11 +13,13 @@ import dev.trimtab.contract.transactions.TransactionDto;
 import dev.trimtab.contract.transactions.TransactionPageDto;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
+import dev.trimtab.core.read.ReadService;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /** The history: {@code /api/v1/transactions}. */
-public record TransactionResource(History history, TransactionJson json, Changes changes) {
+public record TransactionResource(History history, ReadService reads, TransactionJson json, Changes changes) {
     public static final String HEADER = "Trimtab-Transaction";
 
     private static final int LIMIT_DEFAULT = 50;
@@ -47,7 +49,7 @@ public record TransactionResource(History history, TransactionJson json, Changes
         Query query = call.query();
         int limit = (int) query.number("limit", 1, History.PAGE_MAX, LIMIT_DEFAULT);
         long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
-        History.Page page = history.page(call.principal(), filter(query), before, limit);
+        History.Page page = history.page(call.principal(), filter(call), before, limit);
         return new TransactionPageDto(
                 each(page.entries(), entry -> json.entry(entry, false)),
                 nullIfZero(page.next().orElse(0)),
@@ -56,7 +58,8 @@ public record TransactionResource(History history, TransactionJson json, Changes
                         .orElse(null));
     }
 
-    private static HistoryFilter filter(Query query) {
+    private HistoryFilter filter(Call<?> call) {
+        Query query = call.query();
         String target = query.text("target");
         if (target == null && query.text("path") != null) {
             throw Json.malformed("query parameter 'path' needs 'target': a path is one of a target");
@@ -67,6 +70,9 @@ public record TransactionResource(History history, TransactionJson json, Changes
                 query.text("principal", ""),
                 query.time("since", Instant.MIN),
                 query.time("until", Instant.MAX),
-                query.text("comment", ""));
+                query.text("comment", ""),
+                query.selector()
+                        .map(selector -> Set.copyOf(reads.select(call.principal(), selector)))
+                        .orElse(Set.of()));
     }
 }

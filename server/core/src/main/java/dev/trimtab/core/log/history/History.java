@@ -166,10 +166,12 @@ public final class History {
 
     private static boolean concerns(Entry entry, HistoryFilter filter, ChangesBelow below) {
         Map<TargetId, TargetChange> seen = entry.transaction().targets();
-        return filter.target()
-                .map(target ->
-                        Optional.ofNullable(seen.get(target)).filter(below::has).isPresent())
-                .orElse(true);
+        return (filter.selected().isEmpty() || seen.keySet().stream().anyMatch(filter.selected()::contains))
+                && filter.target()
+                        .map(target -> Optional.ofNullable(seen.get(target))
+                                .filter(below::has)
+                                .isPresent())
+                        .orElse(true);
     }
 
     private ReverseHistory backwards(HistoryFilter filter, long before) {

@@ -5,6 +5,7 @@ import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A filter on transactions.
@@ -15,9 +16,16 @@ import java.util.Optional;
  * @param since time of the first
  * @param until time of the last
  * @param comment a text that their comments contain, in any case; empty for any
+ * @param selected targets of which they changed at least one; empty for any
  */
 public record HistoryFilter(
-        Optional<TargetId> target, Path path, String principal, Instant since, Instant until, String comment) {
+        Optional<TargetId> target,
+        Path path,
+        String principal,
+        Instant since,
+        Instant until,
+        String comment,
+        Set<TargetId> selected) {
     public static final HistoryFilter ALL =
             new HistoryFilter(Optional.empty(), Path.ROOT, "", Instant.MIN, Instant.MAX);
 
@@ -27,9 +35,9 @@ public record HistoryFilter(
         }
     }
 
-    /** With any comment. */
+    /** With any comment, and without a selector. */
     public HistoryFilter(Optional<TargetId> target, Path path, String principal, Instant since, Instant until) {
-        this(target, path, principal, since, until, "");
+        this(target, path, principal, since, until, "", Set.of());
     }
 
     boolean fitsAuthorAndComment(Transaction transaction) {

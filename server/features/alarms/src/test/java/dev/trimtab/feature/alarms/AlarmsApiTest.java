@@ -331,6 +331,27 @@ class AlarmsApiTest {
     }
 
     @Test
+    void alarmOfAnEntryThatOnlyTheBackendHasStaysWhileTheBackendIsAway() {
+        var acme = new TargetId("acme");
+        var targets = rest.platform.kernel().targets();
+        String connection = SYSTEM + "/targets/target/acme/connection";
+        String rule = "{'model': 'aether', 'path': '/site/upf/measured/dropped', 'above': 100";
+        rest.put(connection, "{'address': '127.0.0.1', 'tls': false}");
+        rest.put(SYSTEM + "/alarms/rule/drops", rule + "}");
+        rest.put(SYSTEM + "/alarms/rule/seen", rule + ", 'if-missing': 'clear'}");
+        Supplier<List<String>> raised = () -> rest.get(ALARMS).json().findValuesAsText("qualifier");
+        Path leaf = Path.parse("/site[site-id=berlin]/upf[upf-id=a]/measured/dropped");
+        targets.report(acme, List.of(new Edit.Put(leaf, "\"101\"", null)), Instant.now());
+        await().untilAsserted(() -> assertThat(raised.get()).contains("drops", "seen"));
+
+        targets.show(acme, "", targets.require(acme).model(), null, Instant.now());
+
+        await().untilAsserted(() -> assertThat(raised.get()).contains("drops").doesNotContain("seen"));
+        rest.delete(connection);
+        awaitNone();
+    }
+
+    @Test
     void aTargetThatIsGoneTakesItsAlarmsAlongAndLeavesItsShelfUsable() {
         raise("acme:/");
         rest.post(alarm("target", "acme").path("url").asText() + "/shelve", "{'minutes': 30}");

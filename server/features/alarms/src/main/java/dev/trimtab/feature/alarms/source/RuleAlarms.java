@@ -18,6 +18,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The alarms that people have defined over state leaves and dials. */
@@ -47,7 +48,7 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
         }
     }
 
-    private static void check(AlarmRule rule, SchemaNode leaf, VisibleTarget view, Findings findings) {
+    private void check(AlarmRule rule, SchemaNode leaf, VisibleTarget view, Findings findings) {
         TargetId target = view.view().snapshot().target();
         for (LeafValues.Found value : LeafValues.of(rule.leaves(), view)) {
             if (!rule.lasts().holds(leaf, value.text())) {
@@ -64,18 +65,23 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
             }
         }
         if (rule.keepsIfMissing()) {
-            findings.keep(id ->
-                    id.qualifier().equals(rule.name()) && id.target().equals(target) && isUnknown(id, rule, view));
+            Predicate<AlarmId> isMissing = id -> id.qualifier().equals(rule.name())
+                    && id.target().equals(target)
+                    && rule.leaves().matches(id.resource().path())
+                    && LeafValues.of(new RulePattern(id.resource().path()), view)
+                            .isEmpty();
+            boolean hasBackend = !targets.backends(target).isEmpty();
+            boolean isSilent = hasBackend && view.view().reported().isEmpty();
+            findings.keep(isMissing.and(id -> isSilent || hasEntry(id.resource().path(), view)));
+            if (hasBackend) { // after it connects, a backend reports its entries one by one
+                findings.keepBriefly(isMissing);
+            }
         }
     }
 
-    /** Whether the leaf has no value although its list entry is there. */
-    private static boolean isUnknown(AlarmId id, AlarmRule rule, VisibleTarget view) {
-        Path leaf = id.resource().path();
-        return rule.leaves().matches(leaf)
-                && LeafValues.of(new RulePattern(leaf), view).isEmpty()
-                && (entryOf(leaf).isRoot()
-                        || !view.find(entryOf(leaf), Content.ALL, false).isEmpty());
+    private static boolean hasEntry(Path leaf, VisibleTarget view) {
+        return entryOf(leaf).isRoot()
+                || !view.find(entryOf(leaf), Content.ALL, false).isEmpty();
     }
 
     /** The innermost list entry on the way; the root if there is none. */

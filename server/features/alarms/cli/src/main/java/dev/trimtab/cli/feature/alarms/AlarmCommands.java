@@ -69,7 +69,11 @@ public final class AlarmCommands implements FeatureCommands {
                         .query("target", target.get())
                         .query("shelved", shelved.get())
                         .query("limit", limit.get()),
-                list -> AlarmText.list(list, shelved.get(), offset.get().orElse(0)));
+                list -> AlarmText.list(
+                        list,
+                        shelved.get(),
+                        AlarmText.filters(target.get(), selector.text()),
+                        offset.get().orElse(0)));
 
         // The list has only the first alarms, and none that is shelved or beneath another.
         Declaration show = alarms.verb("show", "Shows one alarm.");

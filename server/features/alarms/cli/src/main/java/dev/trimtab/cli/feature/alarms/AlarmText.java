@@ -5,6 +5,7 @@ import dev.trimtab.cli.text.Plain;
 import dev.trimtab.contract.alarms.AlarmDto;
 import dev.trimtab.contract.alarms.AlarmsDto;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The alarm list for people. */
 final class AlarmText {
@@ -22,14 +23,20 @@ final class AlarmText {
     }
 
     /** The lines, or a sentence if there are none. */
-    static List<String> list(AlarmsDto list, boolean shelved, int offset) {
-        List<String> lines = lines(list, offset);
+    static List<String> list(AlarmsDto list, boolean shelved, String filters, int offset) {
+        List<String> lines = lines(list, filters + (shelved ? " --shelved" : ""), offset);
         return lines.isEmpty()
                 ? Lines.of("no {}alarms{}", shelved ? "shelved " : "", Plain.part("; {}", counts(list)))
                 : lines;
     }
 
-    static List<String> lines(AlarmsDto list, int offset) {
+    /** The options that choose the same alarms again, as a shell takes them. */
+    static String filters(String target, @Nullable String selector) {
+        return (target.isEmpty() ? "" : " -t " + target)
+                + (selector == null ? "" : " -l '" + selector.replace("'", "'\\''") + "'");
+    }
+
+    static List<String> lines(AlarmsDto list, String filters, int offset) {
         Lines lines = new Lines().addEach("not fresh: {}", list.unchecked());
         for (AlarmDto alarm : list.alarms()) {
             lines.add("%-9s %s".formatted(alarm.severity(), alarm.text()));
@@ -49,7 +56,7 @@ final class AlarmText {
         }
         int next = offset + list.alarms().size();
         int more = list.total() - next;
-        return lines.addIf(more > 0, "and {} more; see trimtab alarms --offset {}", more, next)
+        return lines.addIf(more > 0, "and {} more; see trimtab alarms{} --offset {}", more, filters, next)
                 .toList();
     }
 

@@ -61,7 +61,7 @@ final class StatusCommand {
                 Severity.indeterminate);
         command.runs(api -> {
             JsonNode status = read(api, target.get(), selector);
-            output.print(status, () -> lines(status));
+            output.print(status, () -> lines(status, AlarmText.filters(target.get(), selector.text())));
             var alarms = AlarmsDto.of(status);
             if (Stream.of(Severity.values())
                     .anyMatch(one ->
@@ -120,7 +120,7 @@ final class StatusCommand {
         return instance.waitingOr(new WorkflowWaitingDto("", Instant.EPOCH));
     }
 
-    private static List<String> lines(JsonNode status) {
+    private static List<String> lines(JsonNode status, String filters) {
         var waiting = new Lines();
         for (ApprovalDto one : ChangeRequestsDto.of(status).changeRequests()) {
             waiting.add("a change by {}: trimtab requests show {}", one.author(), one.id());
@@ -146,8 +146,9 @@ final class StatusCommand {
                     one.path("wave"));
         }
         var alarms = AlarmsDto.of(status);
-        Lines lines =
-                new Lines().add(headline(alarms, waiting.toList().isEmpty())).addAll(AlarmText.lines(alarms, 0));
+        Lines lines = new Lines()
+                .add(headline(alarms, waiting.toList().isEmpty()))
+                .addAll(AlarmText.lines(alarms, filters, 0));
         section(lines, "Waiting for you", waiting.toList());
         section(lines, "Rollouts", rollouts.toList());
         return lines.toList();

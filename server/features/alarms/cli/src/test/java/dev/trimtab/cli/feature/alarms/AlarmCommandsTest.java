@@ -41,4 +41,13 @@ class AlarmCommandsTest {
                     .isEqualTo(new CommandRun(0, "2 of 2 alarms are acknowledged\n", ""));
         }
     }
+
+    @Test
+    void hintAtTheNextPageKeepsTheSelector() throws IOException {
+        try (var server = new ScriptedServer()
+                .answer("GET /api/v1/alarms?limit=2&selector=lab&shelved=false&target=", 200, "{\"total\": 3}")) {
+            assertThat(server.run(folder, "alarms -l lab --limit 2").out())
+                    .contains("trimtab alarms -l 'lab' --offset");
+        }
+    }
 }
