@@ -85,7 +85,15 @@ async function offers(me: { features?: string[]; refusedSettings?: string[] }): 
 
 /** What goes with each feature. */
 const OWN: Record<string, string[]> = {
-  alarms: ['menu Compliance', 'menu Alarm rules', 'menu Alarm routes', 'search /', 'search /system/alarms', 'route compliance', 'request /api/v1/alarms'],
+  alarms: [
+    'menu Compliance',
+    'menu Alarm rules',
+    'menu Alarm routes',
+    'search /',
+    'search /system/alarms',
+    'route compliance',
+    'request /api/v1/alarms',
+  ],
   approvals: [
     'menu Approvals',
     'search /approvals',

@@ -57,7 +57,11 @@ export class Attention {
   }
 
   list(shelved: boolean, signal: AbortSignal, selector = ''): Promise<AlarmList> {
-    return this.get(url('/api/v1/alarms'), signal, { limit: this.isShown ? ALARMS_MAX : 1, shelved: shelved || undefined, selector: selector || undefined });
+    return this.get(url('/api/v1/alarms'), signal, {
+      limit: this.isShown ? ALARMS_MAX : 1,
+      shelved: shelved || undefined,
+      selector: selector || undefined,
+    });
   }
 
   private async waitingFor(signal: AbortSignal): Promise<Waiting> {

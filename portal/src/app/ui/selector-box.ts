@@ -5,8 +5,16 @@ import { Component, model } from '@angular/core';
   selector: 'tt-selector-box',
   template: `
     <input
-      #box class="input" type="search" autocomplete="off" maxlength="4096" aria-label="Selector" placeholder="Labels, such as region=north,role!=spine"
-      [value]="value()" (change)="value.set(box.value.trim())" (search)="value.set(box.value.trim())"
+      #box
+      class="input"
+      type="search"
+      autocomplete="off"
+      maxlength="4096"
+      aria-label="Selector"
+      placeholder="Labels, such as region=north,role!=spine"
+      [value]="value()"
+      (change)="value.set(box.value.trim())"
+      (search)="value.set(box.value.trim())"
     />
   `,
   styles: ':host { display: block; }',

@@ -14,7 +14,8 @@ import { RowsTable } from '../../ui/rows-table';
   selector: 'tt-ask',
   imports: [ProblemNote, RowsTable],
   templateUrl: './ask.html',
-  styles: '.card, tt-problem { margin-top: 16px; } .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); gap: 16px; align-items: end; } .fields label { display: grid; gap: 4px; min-width: 0; } input { max-width: 100%; }',
+  styles:
+    '.card, tt-problem { margin-top: 16px; } .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); gap: 16px; align-items: end; } .fields label { display: grid; gap: 4px; min-width: 0; } input { max-width: 100%; }',
 })
 export class AskPage {
   private readonly router = inject(Router);

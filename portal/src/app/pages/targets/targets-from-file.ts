@@ -16,7 +16,8 @@ const FLAGS = ['map-names', 'skip-without-address', 'update'];
   selector: 'tt-targets-from-file',
   imports: [ProblemNote],
   templateUrl: './targets-from-file.html',
-  styles: '.card, tt-problem { margin-top: 16px; } .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); gap: 16px; align-items: end; } .fields label { display: grid; gap: 4px; min-width: 0; } input { max-width: 100%; }',
+  styles:
+    '.card, tt-problem { margin-top: 16px; } .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); gap: 16px; align-items: end; } .fields label { display: grid; gap: 4px; min-width: 0; } input { max-width: 100%; }',
 })
 export class TargetsFromFile {
   private readonly http = inject(Http);
@@ -43,7 +44,9 @@ export class TargetsFromFile {
   }
 
   protected stored(columns: Record<string, string>): string {
-    return Object.entries(columns).map(([heading, field]) => `${heading} as ${field}`).join(', ');
+    return Object.entries(columns)
+      .map(([heading, field]) => `${heading} as ${field}`)
+      .join(', ');
   }
 
   protected async commit(): Promise<void> {
