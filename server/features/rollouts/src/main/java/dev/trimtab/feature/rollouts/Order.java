@@ -3,13 +3,20 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.util.RawValue;
+import com.google.common.collect.HashMultimap;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Streams;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.workflow.Effect;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,6 +94,37 @@ record Order(
                             operation.kind(), place.target(), place.path() + operation.path(), value)));
         }
         return writes;
+    }
+
+    /** Whether both write the same node of a target, or one a node above that of the other. */
+    boolean overlaps(Order other) {
+        Map<String, Collection<String>> theirs = other.targetsByPath();
+        return targetsByPath().entrySet().stream()
+                .anyMatch(own -> theirs.entrySet().stream()
+                        .anyMatch(their -> !Collections.disjoint(own.getValue(), their.getValue())
+                                && overlap(Path.parse(own.getKey()), Path.parse(their.getKey()))));
+    }
+
+    private Map<String, Collection<String>> targetsByPath() {
+        SetMultimap<String, String> targets = HashMultimap.create();
+        writes(places.keySet()).forEach(write -> targets.put(write.path(), write.target()));
+        return targets.asMap();
+    }
+
+    /** A key that one path leaves out or has as a wildcard matches any value. */
+    private static boolean overlap(Path one, Path other) {
+        return Streams.zip(
+                        one.elements().stream(),
+                        other.elements().stream(),
+                        (a, b) -> withoutModule(a).equals(withoutModule(b))
+                                && Maps.difference(a.keys(), b.keys()).entriesDiffering().values().stream()
+                                        .allMatch(key -> PathElement.ANY.equals(key.leftValue())
+                                                || PathElement.ANY.equals(key.rightValue())))
+                .allMatch(matches -> matches);
+    }
+
+    private static String withoutModule(PathElement element) {
+        return element.name().substring(element.name().indexOf(':') + 1);
     }
 
     /** What is kept when the rollout has ended. */

@@ -229,7 +229,12 @@ public final class RolloutSteps {
 
     /** An instance with the names of clusters has no room for one more list. */
     private ObjectNode notReached(ObjectNode answer, List<String> members) {
-        answer.put("note", members.isEmpty() ? null : "not reached: " + HealthCheck.names(members));
+        boolean areHeld = rollout.kind() != null && subject.members(members).allMatch(member -> member.hold() != null);
+        answer.put(
+                "note",
+                members.isEmpty()
+                        ? null
+                        : (areHeld ? "left with newer values: " : "not reached: ") + HealthCheck.names(members));
         return rollout.kind() == null ? answer : answer.set("absent", Rollout.JSON.valueToTree(members));
     }
 
@@ -252,6 +257,10 @@ public final class RolloutSteps {
             } else {
                 skipped.put(member.name(), member.skip().orElse(Rollout.Skip.ABSENT));
             }
+        }
+        if (rollout.kind() != null && started.isEmpty() && !skipped.containsValue(Rollout.Skip.ABSENT)) {
+
+            return new Done(answer(answer, Rollout.Stage.DONE, skipped), "");
         }
         if (skipped.size() == rollout.skipped().size()) {
             return await(answer, closed.orElse(HealthCheck.names(skipped.keySet()) + " to catch up"));

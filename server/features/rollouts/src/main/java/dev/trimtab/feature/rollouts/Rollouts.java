@@ -123,6 +123,7 @@ public final class Rollouts {
                             order.template() == null ? "" : order.template().service());
             synchronized (this) { // the order of a rollout that runs is never replaced
                 if (!starter.hasStarted(principal, key)) {
+                    requireNoOverlap(order);
                     subjects.orders.put(id, order, false);
                     starter.startOnce(key, principal, OF_CHANGES, null, input);
                 }
@@ -132,6 +133,18 @@ public final class Rollouts {
                 .filter(instance ->
                         instance.state().input().path("request").asText().equals(request))
                 .map(Progress::new);
+    }
+
+    /** Which of two rollouts reaches a target last is chance. */
+    private void requireNoOverlap(Order order) {
+        for (Instance open : workflows.unfinished()) {
+            if (Progress.isRollout(open)
+                    && subjects.orders.find(open.id()).filter(order::overlaps).isPresent()) {
+                throw Planner.refusal(
+                        "the rollout " + open.id()
+                                + " changes the same values, and has not ended; wait for it, or abort it. One that only catches up does not go back then");
+            }
+        }
     }
 
     private Function<String, VisibleTarget> reader(Principal principal) {
