@@ -229,8 +229,7 @@ public final class Validator {
         return pool != null && pool.canAllocate();
     }
 
-    @Nullable
-    Pool pool(SchemaNode leaf) {
+    @Nullable Pool pool(SchemaNode leaf) {
         return index.pool(leaf);
     }
 

@@ -54,8 +54,7 @@ record VisibleList(Instance list, Visibility visibility, Existence existence) {
     }
 
     /** The entry's place; null where nobody will ask for it. */
-    @Nullable
-    YangInstanceIdentifier id(DataContainerNode entry) {
+    @Nullable YangInstanceIdentifier id(DataContainerNode entry) {
         if (list.path().isRoot()) {
             return list.id();
         }

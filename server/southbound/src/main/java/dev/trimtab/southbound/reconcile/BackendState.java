@@ -10,8 +10,7 @@ final class BackendState {
     static final String UNCOMPARED = "the device has not been compared since the last change";
 
     /** The configuration that the backend confirmed in this session; null if unknown. */
-    @Nullable
-    TargetSnapshot applied;
+    @Nullable TargetSnapshot applied;
 
     /** Whether it may lack changes that the backlog does not name: nothing has been confirmed in this session. */
     boolean isBehindBacklog;
@@ -26,15 +25,13 @@ final class BackendState {
     String unverified = "";
 
     /** What the device showed of the change that was sent last; null for an adapter, and if there was nothing to send. */
-    @Nullable
-    Evidence evidence;
+    @Nullable Evidence evidence;
 
     /** Whether this round has come as far as writing to a device. */
     boolean isSendingToDevice;
 
     /** The evidence of the parts of a revision that the device has confirmed so far; null unless its result is still to be recorded. */
-    @Nullable
-    Evidence ofParts;
+    @Nullable Evidence ofParts;
 
     void confirmed(TargetSnapshot configuration) {
         applied = configuration;

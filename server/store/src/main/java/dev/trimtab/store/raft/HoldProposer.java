@@ -31,8 +31,7 @@ final class HoldProposer {
         final int bytes;
         boolean isDone;
 
-        @Nullable
-        RuntimeException failure;
+        @Nullable RuntimeException failure;
 
         Note(BackendId backend, Set<Revision> revisions) {
             held = Map.of(backend, Set.copyOf(revisions));

@@ -56,8 +56,7 @@ final class ConfigChange extends OnTargets {
 
     /** What somebody has set after the rollout is newer than the rollout's value. */
     @Override
-    @Nullable
-    String holdOf(String member) {
+    @Nullable String holdOf(String member) {
         String then = poll.rollout().previous().get(member);
         return then == null || then.equals(fingerprint(member)) ? null : "its values have changed since the last wave";
     }

@@ -151,8 +151,7 @@ final class Deployment {
     }
 
     /** The hold on the whole deployment, in words; null for none. */
-    @Nullable
-    String hold() {
+    @Nullable String hold() {
         return hold;
     }
 

@@ -89,8 +89,7 @@ abstract class OnTargets implements Subject {
     }
 
     /** Why a member must not catch up; null if it may. */
-    @Nullable
-    String holdOf(String member) {
+    @Nullable String holdOf(String member) {
         return null;
     }
 

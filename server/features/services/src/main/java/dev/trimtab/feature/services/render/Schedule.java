@@ -39,8 +39,7 @@ final class Schedule {
         final Set<Prefix> outdated = new LinkedHashSet<>();
 
         /** What its present claims were rendered from; null if it has none. */
-        @Nullable
-        Inputs renderedFrom;
+        @Nullable Inputs renderedFrom;
 
         private Job(Offer offer, Template template, Rule rule, Inputs renderedFrom) {
             this.offer = offer;
