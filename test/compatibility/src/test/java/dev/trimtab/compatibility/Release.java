@@ -22,7 +22,9 @@ enum Release {
     /** On the way to 0.4.0. */
     FORMAT_4("5da8ead9", 1),
     /** 0.4.0, which has format 4 too. */
-    VERSION_0_4_0("3f68d481", 2);
+    VERSION_0_4_0("3f68d481", 2),
+    /** On the way to 0.5.0. */
+    FORMAT_5("497addd4", 3);
 
     private static final int BLOCK_BYTES = 1 << 16;
 
