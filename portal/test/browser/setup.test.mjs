@@ -257,7 +257,7 @@ it('says that the name of a target is taken, and finds settings of every kind', 
     await page.getByRole('combobox', { name: 'Search' }).fill(text);
     await page.getByRole('option', { name }).first().waitFor();
   }
-  await page.getByRole('option', { name: 'Soak time' }).click();
+  await page.getByRole('group', { name: 'Settings' }).getByRole('option', { name: 'Soak time' }).click();
   await page.waitForURL(/edge.*rollout-policy/);
 });
 
