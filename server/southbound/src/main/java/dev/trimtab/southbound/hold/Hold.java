@@ -99,14 +99,16 @@ public final class Hold {
     }
 
     /**
-     * Stores the values that the backend uses. Too many are as good as unknown.
+     * Adds to the values that the backend uses: one that was adopted is no difference any more, and still unknown to its pool. Too many are as good as unknown.
      *
      * @param edits what would lead the backend to its configuration, with all that others have configured
      * @return whether they are stored
      */
     public synchronized boolean uses(Stream<Edit> edits) {
-        List<String> values = edits.flatMap(edit -> Stream.ofNullable(edit.before()))
-                .flatMap(PoolValues::in)
+        Stream<String> earlier = table.get(id).stream().flatMap(entry -> entry.values().stream());
+        List<String> values = Stream.concat(
+                        earlier,
+                        edits.flatMap(edit -> Stream.ofNullable(edit.before())).flatMap(PoolValues::in))
                 .distinct()
                 .sorted()
                 .toList();
