@@ -26,11 +26,12 @@ final class Editor {
         this.hasTestOption = settings.validates() && session.has("validate");
         EditStyle.Move inRunning = settings.usesInsert() ? EditStyle.Move.INSERT : EditStyle.Move.ONE_EDIT;
         EditStyle.Move move = usesCandidate ? EditStyle.Move.TWO_EDITS : inRunning;
-        this.style = session.profile()
+        EditStyle liked = session.profile()
                 .style(
                         settings.usesRemove() && session.isBase11()
                                 ? new EditStyle(EditStyle.Removal.REMOVE, EditStyle.Hidden.IN_SHOWN_ENTRIES, move)
                                 : new EditStyle(EditStyle.Removal.DELETE, EditStyle.Hidden.NOWHERE, move));
+        this.style = settings.usesInsert() ? liked : new EditStyle(liked.removal(), liked.hidden(), move);
     }
 
     Backend.Habits habits() {
