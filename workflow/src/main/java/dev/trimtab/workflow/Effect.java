@@ -1,5 +1,6 @@
 package dev.trimtab.workflow;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -37,8 +38,19 @@ public sealed interface Effect {
      *
      * @param revisions that targets must be at
      * @param undone transaction that it takes back, in place of operations; 0 for none
+     * @param keepsNewer whether that undo leaves out the values that have changed since, and is not refused for them
      */
-    record Change(List<Write> operations, JsonNode revisions, String comment, long undone) implements Effect {}
+    record Change(
+            List<Write> operations,
+            JsonNode revisions,
+            String comment,
+            long undone,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean keepsNewer)
+            implements Effect {
+        public Change(List<Write> operations, JsonNode revisions, String comment, long undone) {
+            this(operations, revisions, comment, undone, false);
+        }
+    }
 
     /**
      * One operation of a transaction.

@@ -411,7 +411,9 @@ final class InstanceExecutor {
                         "",
                         Configurations.revisions(change.revisions()),
                         false)
-                : parts.transactions().rollbacks().undoing(rollback(principal, change.undone(), comment));
+                : parts.transactions()
+                        .rollbacks()
+                        .undoing(rollback(principal, change.undone(), comment), change.keepsNewer());
         return new Command(
                         principal,
                         wanted.operations(),

@@ -62,18 +62,24 @@ final class Rollback {
 
     private final Transaction transaction;
     private final Targets targets;
+    private final boolean keepsNewer;
     private final List<Operation> operations = new ArrayList<>();
     private final Map<TargetId, Revision> expected = new HashMap<>();
     private final List<Place> conflicts = new ArrayList<>();
     private final List<Place> erased = new ArrayList<>();
 
-    private Rollback(Transaction transaction, Targets targets) {
+    private Rollback(Transaction transaction, Targets targets, boolean keepsNewer) {
+        this.keepsNewer = keepsNewer;
         this.transaction = transaction;
         this.targets = targets;
     }
 
     static Rollback of(Transaction transaction, Targets targets) {
-        var rollback = new Rollback(transaction, targets);
+        return of(transaction, targets, false);
+    }
+
+    static Rollback of(Transaction transaction, Targets targets, boolean keepsNewer) {
+        var rollback = new Rollback(transaction, targets, keepsNewer);
         boolean isRedeploy = TargetChange.isRedeploy(transaction.targets());
         transaction
                 .targets()
@@ -242,10 +248,15 @@ final class Rollback {
             conflicts.add(new Place(target, Path.ROOT));
             return;
         }
-        List<Edit> edits = change.requestedEdits();
-        edits.stream()
-                .filter(edit -> !isStillAsLeft(edit, present) && !isStillAsRendered(edit, change, present))
-                .forEach(edit -> conflicts.add(new Place(target, edit.path())));
+        List<Edit> edits = new ArrayList<>();
+        for (Edit edit : change.requestedEdits()) {
+            if (isStillAsLeft(edit, present) || isStillAsRendered(edit, change, present)) {
+                edits.add(edit);
+            } else if (!keepsNewer) {
+                edits.add(edit); // the caller's rights are checked before a conflict is told
+                conflicts.add(new Place(target, edit.path()));
+            }
+        }
         // What was put goes first, the last one first: entries that the user orders come back at the end, in their
         // order.
         Stream<Edit> puts = edits.reversed().stream().filter(Edit.Put.class::isInstance);

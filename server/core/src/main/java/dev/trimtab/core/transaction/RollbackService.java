@@ -111,6 +111,11 @@ public final class RollbackService {
      * @throws FailureException as {@link #rollBack(Principal, long, String, boolean)}
      */
     public Command undoing(RollbackCommand request) {
+        return undoing(request, false);
+    }
+
+    /** The same. With {@code keepsNewer}, a value that has changed since stays, and the rest is undone. */
+    public Command undoing(RollbackCommand request, boolean keepsNewer) {
         Principal principal = request.principal();
         long index = request.index();
         Erasure.Latest erasure = Erasure.Latest.of(store);
@@ -121,7 +126,7 @@ public final class RollbackService {
                 .noneMatch(target -> rights.maySee(principal, target) && !isGone.test(target))) {
             throw History.notFound(index).asException();
         }
-        Rollback rollback = Rollback.of(transaction, rights.targets());
+        Rollback rollback = Rollback.of(transaction, rights.targets(), keepsNewer);
         rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
         rollback.guardAgainstErasure(store, erasure);

@@ -3,13 +3,9 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
-import dev.trimtab.core.read.VisibleTarget;
-import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.PlaceCondition;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.runtime.Configurations;
@@ -54,21 +50,6 @@ final class ConfigChange extends OnTargets {
         }
     }
 
-    /** What somebody has set after the rollout is newer than the rollout's value. */
-    @Override
-    @Nullable String holdOf(String member) {
-        String then = poll.rollout().previous().get(member);
-        return then == null || then.equals(fingerprint(member)) ? null : "its values have changed since the last wave";
-    }
-
-    private String fingerprint(String member) {
-        var target = new VisibleTarget(poll.kernel().targets().require(new TargetId(member)), Visibility.MASKED);
-        List<JsonNode> values = poll.order().writes(List.of(member)).stream()
-                .map(write -> Configurations.value(target, Path.parse(write.path()), Content.CONFIG))
-                .toList();
-        return Integer.toHexString(values.hashCode());
-    }
-
     @Override
     public Optional<Rollout.Skip> skip(Member member) {
         return poll.order().isOfPlaces() ? Optional.empty() : member.skip();
@@ -87,18 +68,11 @@ final class ConfigChange extends OnTargets {
 
     @Override
     public Result finish(String comment, ObjectNode answer) {
-        return new StepFunction.Done(
-                answer.set("previous", Rollout.JSON.valueToTree(Maps.asMap(left().keySet(), this::fingerprint))), "");
+        return new StepFunction.Done(answer, "");
     }
 
     @Override
     public Result catchUp(List<Member> members, String comment, ObjectNode answer) {
-        return start(
-                members,
-                comment,
-                answer.set(
-                        "previous",
-                        Rollout.JSON.valueToTree(
-                                Maps.filterKeys(poll.rollout().previous(), answer.path("skipped")::has))));
+        return start(members, comment, answer);
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class MemberLists {
     private static final List<String> LISTS =
-            List.of("waves", "failed", "skipped", "joined", "previous", "absent", "transactions");
+            List.of("waves", "failed", "skipped", "joined", "previous", "absent", "transactions", "undone");
     private static final String STORED = "Stored";
     private static final int CHARS_MAX = 2000;
     private static final int EXCERPT = 10;

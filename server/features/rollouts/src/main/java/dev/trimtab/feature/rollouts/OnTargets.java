@@ -1,5 +1,6 @@
 package dev.trimtab.feature.rollouts;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Suppliers;
@@ -25,11 +26,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** What a change and a template have in common: the members are targets or places in them, and going back undoes each wave's transaction. */
 abstract class OnTargets implements Subject {
     private static final long POLL_MILLIS = 200;
+    private static final String NEWER = "somebody has changed its values since the rollout began";
     private static final int MEMBERS_PER_MILLI = 5;
 
     final Poll poll;
@@ -55,10 +56,13 @@ abstract class OnTargets implements Subject {
         Map<String, Member> all = new LinkedHashMap<>();
         poll.order().places().forEach((name, place) -> {
             var target = new TargetId(place.target());
-            if (poll.kernel().targets().find(target).isPresent()) {
+            poll.kernel().targets().find(target).ifPresent(view -> {
                 long latest = poll.evidence().latest(target);
-                boolean hasChange =
-                        updated.contains(name) && (lastForward == 0 || (latest > 0 && latest <= lastForward));
+                boolean hasChange = updated.contains(name)
+                        && (lastForward == 0
+                                || (latest > 0
+                                        && latest <= lastForward
+                                        && !poll.rollout().undone().contains(latest)));
                 Evidence.Report report = poll.evidence().of(target);
                 if (hasChange && report.health().equals("ready")) {
                     report = fault(place)
@@ -72,13 +76,13 @@ abstract class OnTargets implements Subject {
                                 name,
                                 hasChange,
                                 mayRunChange,
-                                holdOf(name),
+                                !hasChange && poll.order().hasOtherValues(name, view) ? NEWER : null,
                                 report.health(),
                                 report.health().equals("ready"),
                                 report.reason(),
                                 now,
                                 null));
-            }
+            });
         });
         return all;
     }
@@ -86,11 +90,6 @@ abstract class OnTargets implements Subject {
     /** What is wrong at a place whose backend has confirmed the change. */
     Optional<String> fault(Order.Place place) {
         return Optional.empty();
-    }
-
-    /** Why a member must not catch up; null if it may. */
-    @Nullable String holdOf(String member) {
-        return null;
     }
 
     @Override
@@ -152,6 +151,9 @@ abstract class OnTargets implements Subject {
                 rollout.lastForward() > 0 || rollout.made().isEmpty()
                         ? rollout.lastForward()
                         : rollout.made().getLast());
+        answer.withArray("undone")
+                .addAll(Rollout.JSON.<ArrayNode>valueToTree(rollout.undone()))
+                .add(transaction);
         return commit(List.of(), transaction, comment, answer);
     }
 
@@ -166,7 +168,12 @@ abstract class OnTargets implements Subject {
         return writes.isEmpty() && undone == 0
                 ? new StepFunction.Done(answer, "no target has to change")
                 : new StepFunction.Commit(
-                        new Effect.Change(writes, JsonNodeFactory.instance.objectNode(), comment, undone),
+                        new Effect.Change(
+                                writes,
+                                JsonNodeFactory.instance.objectNode(),
+                                comment,
+                                undone,
+                                poll.order().template() == null),
                         answer,
                         false,
                         author == null ? null : author.principal());

@@ -4,19 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.common.collect.HashMultimap;
-import com.google.common.collect.LinkedListMultimap;
-import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
+import dev.trimtab.workflow.runtime.Configurations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,8 +61,22 @@ record Order(
         }
     }
 
-    /** @param path empty for a whole target */
-    record Place(String target, String path, String health) {}
+    /**
+     * @param path empty for a whole target
+     * @param start null for a template, and when the rollout has ended
+     */
+    record Place(
+            String target,
+            String path,
+            String health,
+            @Nullable Start start) {
+        Place startingAt(@Nullable Start other) {
+            return new Place(target, path, health, other);
+        }
+    }
+
+    /** What a place had when the change was ordered: its target's revision, and a hash of the nodes that are written, without secrets. */
+    record Start(long revision, int hash) {}
 
     /**
      * @param path below each place
@@ -78,22 +98,49 @@ record Order(
 
     /** The operations for some members, in their order. */
     List<Effect.Write> writes(Collection<String> members) {
-        ListMultimap<String, Place> byTarget = LinkedListMultimap.create();
-        members.stream()
+        List<Place> due = members.stream()
                 .map(name -> Objects.requireNonNull(places.get(name)))
-                .forEach(place -> byTarget.put(place.target(), place));
+                .toList();
         List<Effect.Write> writes = new ArrayList<>();
         for (Operation operation : operations) {
             JsonNode value = operation.value() == null
                     ? null
                     : JsonNodeFactory.instance.rawValueNode(new RawValue(operation.value()));
-            (operation.targets().isEmpty()
-                            ? byTarget.values().stream()
-                            : operation.targets().stream().sorted().flatMap(target -> byTarget.get(target).stream()))
+            due.stream()
+                    .filter(place ->
+                            operation.targets().isEmpty() || operation.targets().contains(place.target()))
                     .forEach(place -> writes.add(new Effect.Write(
                             operation.kind(), place.target(), place.path() + operation.path(), value)));
         }
         return writes;
+    }
+
+    /** With the {@link Start} of each place. */
+    Order startingNow(Targets targets) {
+        Map<String, Place> started = new LinkedHashMap<>();
+        places.forEach((name, place) -> {
+            TargetView target = targets.require(new TargetId(place.target()));
+            started.put(
+                    name,
+                    place.startingAt(new Start(target.snapshot().revision().value(), hash(name, target))));
+        });
+        return new Order(title, author, comment, policyName, policy, started, operations, template, condition);
+    }
+
+    /** Whether the nodes that are written at a member are no longer as they were at the start. */
+    boolean hasOtherValues(String member, TargetView target) {
+        Start start = Objects.requireNonNull(places.get(member)).start();
+        return start != null
+                && start.revision() != target.snapshot().revision().value()
+                && start.hash() != hash(member, target);
+    }
+
+    private int hash(String member, TargetView target) {
+        var masked = new VisibleTarget(target, Visibility.MASKED);
+        return writes(List.of(member)).stream()
+                .map(write -> Configurations.value(masked, Path.parse(write.path()), Content.CONFIG))
+                .toList()
+                .hashCode();
     }
 
     /** Whether both write the same node of a target, or one a node above that of the other. */
@@ -129,6 +176,15 @@ record Order(
 
     /** What is kept when the rollout has ended. */
     Order withoutValues() {
-        return new Order(title, author, comment, policyName, policy, places, List.of(), template, null);
+        return new Order(
+                title,
+                author,
+                comment,
+                policyName,
+                policy,
+                Maps.transformValues(places, place -> place.startingAt(null)),
+                List.of(),
+                template,
+                null);
     }
 }

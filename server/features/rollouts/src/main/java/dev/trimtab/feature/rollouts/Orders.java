@@ -77,7 +77,7 @@ record Orders(Kernel kernel, Subjects subjects) {
                         "...")
                 + (operations.size() > 1 ? " and " + (operations.size() - 1) + " more" : "");
         requireCanGoOut(author, tried.result());
-        return order(title, author, comment, policy, members, all, null);
+        return order(title, author, comment, policy, members, all, null).startingNow(kernel.targets());
     }
 
     Order ofTemplate(Principal author, Order.Template template, String policy, String comment) {
@@ -114,7 +114,7 @@ record Orders(Kernel kernel, Subjects subjects) {
         if (members.isEmpty()) {
             throw Planner.refusal("no target would change, so there is nothing to roll out");
         }
-        Map<String, Order.Place> places = Maps.toMap(members, target -> new Order.Place(target, "", ""));
+        Map<String, Order.Place> places = Maps.toMap(members, target -> new Order.Place(target, "", "", null));
         return new Order(
                 title,
                 Order.Author.of(author),
@@ -157,7 +157,8 @@ record Orders(Kernel kernel, Subjects subjects) {
             var place = new Order.Place(
                     one.path("target").asText(),
                     path,
-                    one.path("health").asText(path + request.at("/health/path").asText()));
+                    one.path("health").asText(path + request.at("/health/path").asText()),
+                    null);
             String name = place.target() + ":" + path;
             places.put(places.containsKey(name) ? name + " #" + (places.size() + 1) : name, place);
             if (condition != null) { // fails if the model has no such node
@@ -179,7 +180,7 @@ record Orders(Kernel kernel, Subjects subjects) {
         if (!places.isEmpty()) {
             tryOut(call.principal(), order.writes(places.keySet()));
         }
-        return order;
+        return order.startingNow(kernel.targets());
     }
 
     private static JsonNode policy(JsonNode settings, int places) {

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param transaction that the last step has made; 0 for none
  * @param transactions those of the steps before it; none for a bundle
  * @param lastForward the last transaction before it began to go back; 0 until then
+ * @param undone the transactions that it has taken back
  */
 public record Rollout(
         String target,
@@ -55,12 +56,14 @@ public record Rollout(
         @Nullable String note,
         long transaction,
         List<Long> transactions,
-        long lastForward) {
+        long lastForward,
+        List<Long> undone) {
     static final ObjectMapper JSON = StateFormat.mapper();
 
-    public Rollout { // an instance of release 0.4.0 has neither
+    public Rollout { // an instance of release 0.4.0 has none of these
         absent = Objects.requireNonNullElse(absent, List.of());
         transactions = Objects.requireNonNullElse(transactions, List.of());
+        undone = Objects.requireNonNullElse(undone, List.of());
     }
 
     /** What is rolled out, if it is no bundle. */
@@ -130,7 +133,8 @@ public record Rollout(
                 null,
                 0,
                 List.of(),
-                0);
+                0,
+                List.of());
     }
 
     /** With its waves, of which the first {@code healthy} are done. */
@@ -156,7 +160,8 @@ public record Rollout(
                 null,
                 0,
                 transactions,
-                0);
+                0,
+                undone);
     }
 
     /** All its transactions, the oldest first. */

@@ -3,6 +3,7 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.Signature;
@@ -229,12 +230,17 @@ public final class RolloutSteps {
 
     /** An instance with the names of clusters has no room for one more list. */
     private ObjectNode notReached(ObjectNode answer, List<String> members) {
-        boolean areHeld = rollout.kind() != null && subject.members(members).allMatch(member -> member.hold() != null);
-        answer.put(
-                "note",
-                members.isEmpty()
-                        ? null
-                        : (areHeld ? "left with newer values: " : "not reached: ") + HealthCheck.names(members));
+        List<String> newer =
+                names(subject.members(members).filter(member -> rollout.kind() != null && member.hold() != null));
+        Set<String> away = Sets.difference(new LinkedHashSet<>(members), Set.copyOf(newer));
+        List<String> notes = new ArrayList<>();
+        if (!away.isEmpty()) {
+            notes.add("not reached: " + HealthCheck.names(away));
+        }
+        if (!newer.isEmpty()) {
+            notes.add("left with newer values: " + HealthCheck.names(newer));
+        }
+        answer.put("note", notes.isEmpty() ? null : String.join("; ", notes));
         return rollout.kind() == null ? answer : answer.set("absent", Rollout.JSON.valueToTree(members));
     }
 
@@ -316,7 +322,10 @@ public final class RolloutSteps {
                     502,
                     "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
         }
-        ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), away);
+        List<String> left = names(updated.stream()
+                .filter(member -> (member.isAbsent() && member.mayRunChange())
+                        || (rollout.kind() != null && member.hold() != null)));
+        ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), left);
         return new Done(
                 answer,
                 late.isEmpty()
