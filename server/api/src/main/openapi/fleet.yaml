@@ -36,6 +36,7 @@ paths:
       parameters:
         - {name: defaults, in: query, description: 'For new targets, such as `model=openconfig,version=1.0.0,credentials=lab,label:region=north`.', schema: {type: string, maxLength: 4096}}
         - {name: columns, in: query, description: 'What columns mean, such as `OOB IP=address,Serial number=label:serial,Rack=ignore`.', schema: {type: string, maxLength: 4096}}
+        - {name: sheet, in: query, description: 'Of a workbook; by default the first visible one that has a header.', schema: {type: string, maxLength: 255}}
         - {name: map-names, in: query, description: 'Makes valid names: small letters, and hyphens for other characters.', schema: {type: boolean}}
         - {name: skip-without-address, in: query, description: Leaves out rows whose address is empty., schema: {type: boolean}}
         - {name: update, in: query, description: Gives existing targets the values of the file. Without it a difference is a fault., schema: {type: boolean}}

@@ -494,7 +494,8 @@ components:
               edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}}
               migrated: {$ref: '#/components/schemas/ApiMigrated'}
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do now that an undo cannot repair; only where one open request is read.'}
-        warnings: {type: array, items: {type: string}, description: 'Why no known user can approve it, and what helps; only where one waiting request is read.'}
+        warnings: {type: array, items: {type: string}, description: 'Why no known user can approve it, and the warnings of a dry run; only where one open request is read.'}
+        not-in-effect: {type: array, items: {$ref: '#/components/schemas/ApiIneffective'}, description: 'As in the answer to a dry run; only where one open request is read.'}
         transaction: {type: integer, format: int64, description: That it became; only where one request is read.}
     PlannedChange:
       type: object
@@ -553,6 +554,7 @@ components:
         previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: 'What adapters would do, as in a dry run; left out where none tells.'}
         objections: {type: array, items: {$ref: '#/components/schemas/ApiObjection'}, description: As in the answer to a dry run.}
         warnings: {type: array, items: {type: string}, description: As in the answer to a dry run.}
+        not-in-effect: {type: array, items: {$ref: '#/components/schemas/ApiIneffective'}, description: As in the answer to a dry run.}
         transfers: {type: array, items: {$ref: '#/components/schemas/ApiTransfer'}, description: As in the answer to a dry run.}
         valid: {type: boolean, description: Whether there are no violations. What an admission check would refuse is one.}
     ChangeSetConflict:

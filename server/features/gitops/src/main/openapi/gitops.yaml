@@ -222,6 +222,8 @@ components:
         uncompared: {type: array, items: {x-record: ApiPlace, type: object}, description: The first 100 places of the files that you may neither see nor write; the plan leaves them out.}
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: As in the answer to a dry run.}
         previews: {type: array, items: {$ref: '#/components/schemas/ApiPreview'}, description: As in the answer to a dry run.}
+        warnings: {type: array, items: {type: string}, description: As in the answer to a dry run.}
+        not-in-effect: {type: array, items: {$ref: '#/components/schemas/ApiIneffective'}, description: As in the answer to a dry run.}
         objections: {type: array, items: {$ref: '#/components/schemas/ApiObjection'}, description: As in the answer to a dry run.}
         digest: {type: string}
         revisions: {type: object, additionalProperties: {type: integer, format: int64}}

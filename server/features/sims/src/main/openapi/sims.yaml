@@ -10,11 +10,14 @@ paths:
       description: >-
         One transaction. The file is CSV, XLSX, a batch with var_Out, srsRAN's user_db.csv or subscribers of Open5GS, with at most 32 MiB and
         100,000 cards. Each damaged row is a violation that names its line, and nothing is stored. No answer has a key.
+        The refusal of a file has `sheets` and `columns` too.
       parameters:
         - {name: site, in: query, required: true, schema: {type: string, maxLength: 63}}
         - {name: devices, in: query, description: Makes a device for each card that has none., schema: {type: boolean}}
         - {name: group, in: query, description: 'Makes the devices, and puts those without a group into this one.', schema: {type: string, maxLength: 63}}
         - {name: status, in: query, description: 'For new cards, and for those in stock.', schema: {type: string, enum: [active, in-stock]}}
+        - {name: sheet, in: query, description: 'Of a workbook; by default the first visible one that has a header.', schema: {type: string, maxLength: 255}}
+        - {name: columns, in: query, description: 'What columns mean, such as `Subscriber=IMSI,Secret=K,Status=ignore`.', schema: {type: string, maxLength: 4096}}
         - {name: Trimtab-Sim-Op, in: header, description: 'The operator''s code OP, for cards that come without OPc.', schema: {type: string, maxLength: 32}}
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
@@ -51,6 +54,14 @@ components:
             dropped: {type: array, description: The columns that are not stored., items: {type: string}}
             notes: {type: array, description: What was converted or left as it is., items: {type: string}}
             rows: {type: array, description: 'At most 100, the changed ones first.', items: {$ref: '#/components/schemas/SimRow'}}
+            sheets: {type: array, description: The visible sheets of a workbook., items: {type: string}}
+            columns: {type: array, description: The headings of a table., items: {$ref: '#/components/schemas/SimColumn'}}
+    SimColumn:
+      type: object
+      required: [heading]
+      properties:
+        heading: {type: string}
+        field: {type: string, description: What it is stored as; left out if it is not stored.}
     SimCounts:
       type: object
       required: [new, changed, unchanged, hidden, retired]

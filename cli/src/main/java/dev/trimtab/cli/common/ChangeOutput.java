@@ -119,11 +119,12 @@ public final class ChangeOutput {
 
     /** Prints the first warnings of an answer. */
     public static void warn(Terminal terminal, Answer answer) {
-        List<String> warnings = answer.body()
-                .path("warnings")
-                .valueStream()
-                .map(JsonNode::asText)
-                .toList();
+        warn(terminal, answer.body());
+    }
+
+    public static void warn(Terminal terminal, JsonNode answer) {
+        List<String> warnings =
+                answer.path("warnings").valueStream().map(JsonNode::asText).toList();
         warnings.stream().limit(WARNINGS_SHOWN).map(Plain::of).forEach(terminal::warn);
         if (warnings.size() > WARNINGS_SHOWN) {
             terminal.warn((warnings.size() - WARNINGS_SHOWN) + " more; the answer in JSON has all");

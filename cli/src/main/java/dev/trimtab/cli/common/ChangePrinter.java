@@ -5,6 +5,7 @@ import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.common.ApiEditGroupDto;
 import dev.trimtab.contract.common.ApiEffectDto;
+import dev.trimtab.contract.common.ApiIneffectiveDto;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ public final class ChangePrinter {
                         ChangeText.transfers(change.transfersOrEmpty()),
                         ChangeText.previews(change.previewsOrEmpty()),
                         ChangeText.objections(change.objectionsOrEmpty()),
+                        ChangeText.notInEffect(change.notInEffectOrEmpty()),
                         ChangeText.effects(change.effectsOrEmpty()))
                 .flatMap(List::stream)
                 .map(this::coloured)
@@ -49,6 +51,10 @@ public final class ChangePrinter {
 
     public List<String> effects(List<ApiEffectDto> effects) {
         return ChangeText.effects(effects).stream().map(this::coloured).toList();
+    }
+
+    public List<String> notInEffect(List<ApiIneffectiveDto> values) {
+        return ChangeText.notInEffect(values).stream().map(this::coloured).toList();
     }
 
     public List<String> edits(List<ApiEditDto> edits) {

@@ -97,9 +97,7 @@ public final class PlannedChange {
         Answer dryRun = api.send(request.query("dry-run", "true"));
         JsonNode answer = dryRun.body();
         var plan = ApiChangeDto.of(answer);
-        if (plan.matched() != null) {
-            ChangeOutput.warn(terminal, dryRun);
-        }
+        ChangeOutput.warn(terminal, dryRun);
         if (options.dryRun() || !plan.changed()) {
             return output.printPlan(answer);
         }

@@ -43,6 +43,7 @@ final class TargetsAddCommand {
         var columns = add.repeatedOption(
                 "--column HEADING=FIELD",
                 "what a column means, such as 'OOB IP=address', Serial=label:serial or Rack=ignore");
+        var sheet = add.optionOf("--sheet NAME", "the sheet of a workbook", String.class);
         var mapsNames = add.flag("--map-names", "makes valid names: small letters, and hyphens for other characters");
         var skips = add.flag("--skip-without-address", "leaves out rows whose address is empty");
         var updates = add.flag("--update", "gives existing targets the values of the file");
@@ -54,6 +55,7 @@ final class TargetsAddCommand {
             var call = Call.of(FleetApi.ADD_TARGETS)
                     .filter("defaults", pairs(defaults))
                     .filter("columns", pairs(columns.get()))
+                    .query("sheet", sheet.get().orElse(null))
                     .query("map-names", mapsNames.get())
                     .query("skip-without-address", skips.get())
                     .query("update", updates.get())

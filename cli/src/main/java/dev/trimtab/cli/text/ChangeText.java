@@ -5,6 +5,7 @@ import dev.trimtab.contract.common.ApiChangeDto;
 import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.common.ApiEditGroupDto;
 import dev.trimtab.contract.common.ApiEffectDto;
+import dev.trimtab.contract.common.ApiIneffectiveDto;
 import dev.trimtab.contract.common.ApiMigratedDto;
 import dev.trimtab.contract.common.ApiMigrationNoteDto;
 import dev.trimtab.contract.common.ApiObjectionDto;
@@ -15,14 +16,17 @@ import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.common.ApiTransferDto;
 import dev.trimtab.contract.transactions.TransactionDto;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a change led to, or would lead to; for people. */
 public final class ChangeText {
+    private static final int INEFFECTIVE_SHOWN = 20;
 
     /**
      * One line.
@@ -111,6 +115,31 @@ public final class ChangeText {
         if (!lines.isEmpty()) {
             lines.addFirst(new Line(Kind.OTHER, "effects that an undo cannot repair:"));
         }
+        return lines;
+    }
+
+    /** The values that will not be in effect, under their reasons. */
+    public static List<Line> notInEffect(List<ApiIneffectiveDto> values) {
+        List<Line> lines = new ArrayList<>();
+        values.stream()
+                .collect(Collectors.groupingBy(ApiIneffectiveDto::reason, LinkedHashMap::new, Collectors.toList()))
+                .forEach((reason, all) -> {
+                    lines.add(Line.of(Kind.OTHER, "will not be in effect: {}", reason));
+                    all.stream()
+                            .limit(INEFFECTIVE_SHOWN)
+                            .forEach(one -> lines.add(Line.of(
+                                    Kind.REMOVED,
+                                    "! {} {}{}",
+                                    one.target(),
+                                    one.path(),
+                                    Plain.part(": {}", one.enforced()))));
+                    if (all.size() > INEFFECTIVE_SHOWN) {
+                        lines.add(Line.of(
+                                Kind.OTHER,
+                                "  and {} more; the answer in JSON has them",
+                                all.size() - INEFFECTIVE_SHOWN));
+                    }
+                });
         return lines;
     }
 

@@ -41,7 +41,8 @@ public final class FeatureList {
                         p.features()::unfinishedWork,
                         unrestored,
                         data.resolve("git")),
-                p -> new ApprovalsFeature(p.kernel(), p.changeRequests()),
+                p -> new ApprovalsFeature(
+                        p.kernel(), p.changeRequests(), p.base().identities().people()),
                 p -> new LoopsFeature(p.kernel(), p.changeSets(), p.changeRequests(), p.history()),
                 p -> new TelemetryFeature(
                         p.kernel(),

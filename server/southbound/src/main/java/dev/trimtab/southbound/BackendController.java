@@ -57,6 +57,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the reconciler and the drift check of one backend. After a failure both begin again, with a new term and connection. */
@@ -164,10 +165,19 @@ final class BackendController implements Controller {
 
     /** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */
     boolean mayHaveEffects() {
+        return mayOffer(Backend.Features::hasEffects);
+    }
+
+    /** False if it is known to drive a device. Does not block. */
+    boolean mayBeAdapter() {
+        return connection.netconf() == null && mayOffer(Backend.Features::hasPreview);
+    }
+
+    private boolean mayOffer(Predicate<Backend.Features> feature) {
         Previewer running = previewer;
         Backend.Features features =
                 running == null ? Backend.Features.NONE : running.backend().features();
-        return features.equals(Backend.Features.NONE) ? connection.adapter() != null : features.hasEffects();
+        return features.equals(Backend.Features.NONE) ? connection.adapter() != null : feature.test(features);
     }
 
     /** The adapter, once it has announced its features. Waits only for one that is starting inside the server. */

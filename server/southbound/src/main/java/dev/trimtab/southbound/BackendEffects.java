@@ -1,6 +1,7 @@
 package dev.trimtab.southbound;
 
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.EffectSource;
@@ -11,11 +12,12 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.reconcile.EffectQuery;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Asks all adapters of a target what a change destroys. One that cannot be asked is named as such. Thread-safe. */
+/** Asks all adapters of a target what a change destroys or leaves without effect. One that cannot be asked is named as such. Thread-safe. */
 final class BackendEffects implements EffectSource {
     /** An adapter inside the server starts anew with each change of its target's settings. */
     private static final Duration START_WAIT = Duration.ofSeconds(10);
@@ -48,6 +50,40 @@ final class BackendEffects implements EffectSource {
                 .filter(backend -> backend.connection().deletesOnRemoval())
                 .flatMap(backend -> ask(backend, present, null, false, isUnconfirmed).stream())
                 .toList();
+    }
+
+    @Override
+    public boolean mayHaveNotices(TargetId target) {
+        return !targets.backends(target).isEmpty()
+                && controllers.apply(target).stream().anyMatch(BackendController::mayBeAdapter);
+    }
+
+    @Override
+    public Notices notices(TargetSnapshot before, TargetSnapshot after, boolean isUndo) {
+        TargetId target = before.target();
+        List<String> warnings = new ArrayList<>();
+        List<Notices.Ineffective> ineffective = new ArrayList<>();
+        for (BackendController controller : controllers.apply(target)) {
+            Backend.Forecast forecast =
+                    controller.mayBeAdapter() ? forecast(controller, before, after, isUndo) : Backend.Forecast.NONE;
+            forecast.warnings().forEach(text -> warnings.add(target + ": " + text));
+            forecast.remarks()
+                    .forEach(one -> ineffective.add(
+                            new Notices.Ineffective(target, one.path(), one.status(), one.reason(), one.enforced())));
+        }
+        return new Notices(warnings, List.of(), ineffective);
+    }
+
+    /** The reason of a failure may name what the caller may not read; the backend's state has it. */
+    private static Backend.Forecast forecast(
+            BackendController controller, TargetSnapshot before, TargetSnapshot after, boolean isUndo) {
+        try {
+            return controller.awaitAdapter(START_WAIT).forecast(before, after, isUndo);
+        } catch (BackendRefusedException | BackendUnavailableException _) {
+            return new Backend.Forecast(
+                    List.of(),
+                    List.of("An adapter gives no answer, so it is not known which values will be in effect."));
+        }
     }
 
     private static List<DestructiveEffect> ask(

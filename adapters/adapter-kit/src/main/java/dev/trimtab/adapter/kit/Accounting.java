@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,14 @@ final class Accounting {
         if (path.elements().size() < 2 || !path.elements().get(1).name().equals("not-in-effect")) {
             write(byNeed.getOrDefault(false, List.of()), accounting.putArray("not-needed"));
         }
+        return root.toString();
+    }
+
+    /** The answer to a question for the accounting of a change. */
+    static String ofChange(List<Remark> remarks, List<String> warnings) {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        write(remarks.stream().sorted(Comparator.comparing(Remark::status)).toList(), root.putArray("not-in-effect"));
+        warnings.forEach(root.putArray("warning")::add);
         return root.toString();
     }
 

@@ -78,7 +78,10 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
             if (effects.isPresent()) {
                 bound(effects.get().getToBefore());
                 bound(effects.get().getChange());
-                return targets.begin(request.getPrefix().getTarget()).effects(effects.get());
+                AdapterTarget target = targets.begin(request.getPrefix().getTarget());
+                return Accounting.contains(onlyPath(request))
+                        ? target.accounting(effects.get())
+                        : target.effects(effects.get());
             }
             Optional<InspectRequest> inspection = SetExtension.inspectRequest(request.getExtensionList());
             if (inspection.isPresent()) {
@@ -102,16 +105,18 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
     /** The accounting is given only to a Get that asks for it alone: it can be long. */
     private TargetView view(GetRequest request) {
         AdapterTarget target = targets.require(request.getPrefix().getTarget());
-        if (request.getPathCount() == 1) {
-            var path = GnmiPrefix.decode(request.getPrefix()).resolve(request.getPath(0));
-            if (Accounting.contains(path)) {
-                return target.accounting(path);
-            }
-            if (Deliveries.contains(path)) {
-                return target.deliveries();
-            }
+        var path = onlyPath(request);
+        if (Accounting.contains(path)) {
+            return target.accounting(path);
         }
-        return target.view();
+        return Deliveries.contains(path) ? target.deliveries() : target.view();
+    }
+
+    /** The root, unless the request has exactly one path. */
+    private static dev.trimtab.model.Path onlyPath(GetRequest request) {
+        return request.getPathCount() == 1
+                ? GnmiPrefix.decode(request.getPrefix()).resolve(request.getPath(0))
+                : dev.trimtab.model.Path.ROOT;
     }
 
     private CapabilityResponse capabilities() {

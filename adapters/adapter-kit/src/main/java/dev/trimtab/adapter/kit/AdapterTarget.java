@@ -31,7 +31,7 @@ final class AdapterTarget {
     private final Acceptances.OfTarget file;
     private final Backend backend;
     private final ConfigurationWriter writer;
-    private final Optional<EffectAnswers> effects;
+    private final EffectAnswers effects;
     /** Fair: a Set whose client has given it up must not overtake the one that came after it. */
     private final ReentrantLock lock = new ReentrantLock(true);
 
@@ -52,7 +52,7 @@ final class AdapterTarget {
         this.file = file;
         this.backend = backend;
         this.writer = new ConfigurationWriter(tree.served());
-        this.effects = backend.effectAnalyzer().map(analyzer -> new EffectAnswers(id, tree, writer, analyzer));
+        this.effects = new EffectAnswers(id, tree, writer);
         this.term = term;
     }
 
@@ -142,7 +142,7 @@ final class AdapterTarget {
             }
             isWithheld = isConfidential;
             candidate.commit();
-            effects.ifPresent(answers -> answers.accepted(marks.getName()));
+            effects.accepted(marks.getName());
             hasConfiguration = true;
             knowsItsPast = true;
             log.atInfo().addKeyValue("target", id).addKeyValue("term", term).log("configuration accepted");
@@ -174,8 +174,15 @@ final class AdapterTarget {
 
     /** What a change destroys. Does not wait for a Set. */
     GetResponse effects(EffectsRequest request) {
-        return effects.orElseThrow(() -> new Failure.Unsupported("the adapter names no effects").asException())
-                .answer(request);
+        return effects.effects(
+                request,
+                backend.effectAnalyzer()
+                        .orElseThrow(() -> new Failure.Unsupported("the adapter names no effects").asException()));
+    }
+
+    /** The warnings of a change, and what it leaves without effect. Does not wait for a Set. */
+    GetResponse accounting(EffectsRequest request) {
+        return effects.accounting(request, backend);
     }
 
     /** What a Set would change at the systems. Changes nothing. */

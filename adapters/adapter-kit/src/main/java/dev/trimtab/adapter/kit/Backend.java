@@ -47,6 +47,11 @@ public interface Backend extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** What a dry run tells of a change. Has no side effects, asks no system, and may be called during any other call. */
+    default Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
+        return Forecast.NONE;
+    }
+
     /** Whether the server must send transactions one by one. Otherwise it merges those that wait. */
     default boolean wantsEachTransaction() {
         return false;

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import com.google.protobuf.ByteString;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.GetResponse;
@@ -9,11 +10,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeSnapshot;
 
-/** Answers the server's questions for the destructive effects of one target's changes, without waiting for a Set. Thread-safe. */
+/** Answers the server's questions for the destructive effects and the accounting of one target's changes, without waiting for a Set. Thread-safe. */
 final class EffectAnswers {
     private static final int REMEMBERED = 4;
     private static final int EFFECTS_MAX = 1000;
@@ -22,16 +24,14 @@ final class EffectAnswers {
     private final TargetId target;
     private final TargetTree tree;
     private final ConfigurationWriter writer;
-    private final EffectAnalyzer analyzer;
 
     /** The configurations that were accepted last, by the server's names for them. They share most of their nodes. */
     private final SequencedMap<String, DataTreeSnapshot> accepted = new LinkedHashMap<>();
 
-    EffectAnswers(TargetId target, TargetTree tree, ConfigurationWriter writer, EffectAnalyzer analyzer) {
+    EffectAnswers(TargetId target, TargetTree tree, ConfigurationWriter writer) {
         this.target = target;
         this.tree = tree;
         this.writer = writer;
-        this.analyzer = analyzer;
     }
 
     /** Remembers the present configuration. */
@@ -44,14 +44,39 @@ final class EffectAnswers {
         }
     }
 
-    synchronized GetResponse answer(EffectsRequest request) {
-        DataTreeSnapshot base = base(request.getBase());
-        var answer = EffectsResponse.newBuilder().setBaseUnknown(base == null);
-        if (base != null) {
-            DataTreeSnapshot before = tree.unchecked(base, request.getToBefore());
-            DataTreeSnapshot after = tree.unchecked(before, request.getChange());
+    GetResponse effects(EffectsRequest request, EffectAnalyzer analyzer) {
+        return answer(request, (before, after) -> {
+            var answer = EffectsResponse.newBuilder();
             add(analyzer.effects(target, configuration(before), configuration(after), request.getUndo()), answer);
+            return response(answer);
+        });
+    }
+
+    GetResponse accounting(EffectsRequest request, Backend backend) {
+        return answer(request, (before, after) -> {
+            Forecast forecast =
+                    backend.forecast(target, configuration(before), configuration(after), request.getUndo());
+            List<Remark> remarks = new NewRemarks(tree.served().model(), before, after).of(forecast);
+            var answer = GetResponse.newBuilder();
+            answer.addNotificationBuilder()
+                    .addUpdateBuilder()
+                    .getValBuilder()
+                    .setJsonVal(ByteString.copyFromUtf8(Accounting.ofChange(remarks, forecast.warnings())));
+            return answer.build();
+        });
+    }
+
+    private synchronized GetResponse answer(
+            EffectsRequest request, BiFunction<DataTreeSnapshot, DataTreeSnapshot, GetResponse> ofChange) {
+        DataTreeSnapshot base = base(request.getBase());
+        if (base == null) {
+            return response(EffectsResponse.newBuilder().setBaseUnknown(true));
         }
+        DataTreeSnapshot before = tree.unchecked(base, request.getToBefore());
+        return ofChange.apply(before, tree.unchecked(before, request.getChange()));
+    }
+
+    private static GetResponse response(EffectsResponse.Builder answer) {
         return GetResponse.newBuilder()
                 .addExtension(SetExtension.of(answer.build()))
                 .build();

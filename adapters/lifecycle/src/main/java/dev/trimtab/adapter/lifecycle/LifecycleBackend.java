@@ -9,6 +9,7 @@ import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
@@ -123,6 +124,12 @@ final class LifecycleBackend implements Backend {
     @Override
     public void onStateChange(Consumer<TargetId> listener) {
         onStateChange = listener;
+    }
+
+    @Override
+    public Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
+        ManagedTarget managed = target(target);
+        return new Forecast(managed.remarks(before.json()), managed.remarks(after.json()), List.of());
     }
 
     @Override

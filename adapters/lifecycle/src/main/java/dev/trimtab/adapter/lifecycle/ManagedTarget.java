@@ -167,34 +167,30 @@ final class ManagedTarget implements ClusterWorker.Host {
         Map<String, ClusterPlan> plans = new TreeMap<>();
         changes.forEach(change -> plans.compute(change.cluster(), (_, _) -> change.after()));
         Map<List<String>, String> running = new RunningReleases(shared).previews(plans);
-        return Stream.concat(
-                        roundings(configuration, changes),
-                        changes.stream()
-                                .map(change -> new Preview(
-                                        "cluster:" + change.cluster(),
-                                        PlanDifference.of(
-                                                change.before(),
-                                                change.after(),
-                                                id -> uninstalled.contains(List.of(change.cluster(), id)),
-                                                id -> Optional.ofNullable(running.get(List.of(change.cluster(), id)))),
-                                        false)))
+        return changes.stream()
+                .map(change -> new Preview(
+                        "cluster:" + change.cluster(),
+                        PlanDifference.of(
+                                change.before(),
+                                change.after(),
+                                id -> uninstalled.contains(List.of(change.cluster(), id)),
+                                id -> Optional.ofNullable(running.get(List.of(change.cluster(), id)))),
+                        false))
                 .filter(preview -> !preview.text().isEmpty())
                 .toList();
     }
 
-    /** Warns of the numbers that a change brings, and that Helm would round. */
-    private Stream<Preview> roundings(JsonNode configuration, List<Change> changes) {
-        Set<Remark> known = Set.copyOf(remarks());
-        String text = Stream.concat(
-                        new Planner(configuration).remarks().stream(),
-                        changes.stream()
-                                .map(Change::after)
-                                .filter(Objects::nonNull)
-                                .flatMap(plan -> plan.remarks().stream()))
-                .filter(remark -> remark.status() == Remark.Status.DIFFERS && !known.contains(remark))
-                .map(remark -> remark.path() + ": " + remark.enforced() + ". " + remark.reason())
-                .collect(Collectors.joining("\n"));
-        return Stream.of(new Preview("helm", text, false));
+    /** As {@link #remarks()}, of a configuration that is not applied. */
+    synchronized List<Remark> remarks(JsonNode configuration) {
+        Map<String, ClusterPlan> plans = new TreeMap<>();
+        planned.forEach((name, cluster) -> plans.put(name, cluster.plan()));
+        changes(configuration).forEach(change -> plans.compute(change.cluster(), (_, _) -> change.after()));
+        var next = new Planner(configuration);
+        List<Remark> remarks = new ArrayList<>(next.remarks());
+        remarks.addAll(next.emptyGroups(
+                plans.values().stream().flatMap(plan -> plan.groups().stream()).collect(Collectors.toSet())));
+        plans.values().forEach(plan -> remarks.addAll(plan.remarks()));
+        return remarks;
     }
 
     private synchronized List<Change> changes(JsonNode configuration) {
@@ -277,11 +273,7 @@ final class ManagedTarget implements ClusterWorker.Host {
                     .forEach(state::removeGroup);
         }
         groups.keySet().forEach(group -> state.group(group, members.getOrDefault(group, 0)));
-        groupRemarks = groups.keySet().stream()
-                .filter(group -> !members.containsKey(group))
-                .map(group -> new Remark(
-                        Planner.path("cluster-group", group), Remark.Status.NOT_SENT, TargetState.EMPTY_GROUP))
-                .toList();
+        groupRemarks = now.emptyGroups(members.keySet());
         deployers.mirrorGroups(atManagers, groups);
     }
 

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -66,6 +67,14 @@ final class Planner {
                         .path(MODULE + list)
                         .valueStream()
                         .flatMap(entry -> RoundedNumbers.in(Path.ROOT.child(list), entry)))
+                .toList();
+    }
+
+    /** A remark for each group of clusters that is not among those with members. */
+    List<Remark> emptyGroups(Set<String> withMembers) {
+        return entries("cluster-group").keySet().stream()
+                .filter(group -> !withMembers.contains(group))
+                .map(group -> new Remark(path("cluster-group", group), Remark.Status.NOT_SENT, TargetState.EMPTY_GROUP))
                 .toList();
     }
 

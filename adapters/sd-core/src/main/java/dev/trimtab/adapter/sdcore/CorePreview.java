@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.WantedObject;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 final class CorePreview {
     private static final String RESTART =
             "This restarts the address pools of all slices of the core: a device that attaches"
-                    + " afterwards can get the address of one that is still attached.\n";
+                    + " afterwards can get the address of one that is still attached.";
 
     private CorePreview() {}
 
@@ -22,7 +23,7 @@ final class CorePreview {
         Map<ObjectKind, Map<String, JsonNode>> accepted = new HashMap<>();
         var text = new StringBuilder();
         List<ObjectKey> removed = deletes.stream().filter(key -> !isKeys(key)).toList();
-        boolean restarts = removed.stream().anyMatch(key -> key.kind().isReadable());
+
         text.append(ofKeys(
                 "register the SIM keys of %s at %s, unless others have put keys there\n",
                 puts.stream().map(WantedObject::key), core));
@@ -32,14 +33,31 @@ final class CorePreview {
             JsonNode was = accepted.computeIfAbsent(key.kind(), kind -> objects.accepted(core, kind))
                     .get(key.name());
             text.append(was == null ? "create " : "update ").append(key).append('\n');
-            restarts |= key.kind().isReadable()
-                    && (was == null || !ofSmf(key.kind(), was).equals(ofSmf(key.kind(), object.body())));
         }
         removed.forEach(key -> text.append("delete ").append(key).append('\n'));
         text.append(ofKeys(
                 "delete the SIM keys of %s at %s, with the sequence numbers, if Trimtab put them there\n",
                 deletes.stream(), core));
-        return (restarts ? RESTART : "") + text;
+        return text.toString();
+    }
+
+    static List<String> warnings(List<ObjectChange> changes) {
+        return changes.stream().anyMatch(CorePreview::restarts) ? List.of(RESTART) : List.of();
+    }
+
+    private static boolean restarts(ObjectChange change) {
+        return switch (change) {
+            case ObjectChange.Added(WantedObject object) -> isOfSmf(object);
+            case ObjectChange.Deleted(WantedObject object, var _) -> isOfSmf(object);
+            case ObjectChange.Updated(WantedObject before, WantedObject after) ->
+                isOfSmf(after) && !ofSmf(before).equals(ofSmf(after));
+            case ObjectChange.Released _ -> false;
+        };
+    }
+
+    private static boolean isOfSmf(WantedObject object) {
+        return object.key().kind().equals(Kinds.DEVICE_GROUP)
+                || object.key().kind().equals(Kinds.NETWORK_SLICE);
     }
 
     private static boolean isKeys(ObjectKey key) {
@@ -56,8 +74,9 @@ final class CorePreview {
     }
 
     /** What the SMF is told of an object. It starts anew whenever any of that changes. */
-    private static String ofSmf(ObjectKind kind, JsonNode body) {
-        return kind.equals(Kinds.DEVICE_GROUP)
+    private static String ofSmf(WantedObject object) {
+        JsonNode body = object.body();
+        return object.key().kind().equals(Kinds.DEVICE_GROUP)
                 ? Bodies.network(body, "dnn") + Bodies.pool(body)
                 : Bodies.snssai(body) + Bodies.groups(body) + body.path("site-info");
     }

@@ -13,6 +13,7 @@ import dev.trimtab.adapter.kit.objects.BulkWriter;
 import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.Combination;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
@@ -281,6 +282,11 @@ final class SdCoreClient implements SystemClient {
         } catch (BackendException e) {
             listings.forget(core); // an old list would name the wrong devices
         }
+    }
+
+    @Override
+    public List<String> warnings(List<ObjectChange> changes) {
+        return CorePreview.warnings(changes);
     }
 
     @Override

@@ -61,7 +61,7 @@ final class SimCards {
 
     /** Says what SD-Core does not take of a card that it gets. */
     static void tellNotSent(ConfigNode card) {
-        card.notSent(MSISDN, "SD-Core's call for a subscriber takes no phone number.");
+        card.notNeeded(MSISDN, "The phone number reaches no core: SD-Core takes none with a subscriber.");
         ConfigNode keys = card.container(KEYS);
         if (keys.has("amf") && !keys.optionalText("amf").orElseThrow().equals("8000")) {
             keys.differs("amf", "8000", "SD-Core has one authentication management field for all cards.");

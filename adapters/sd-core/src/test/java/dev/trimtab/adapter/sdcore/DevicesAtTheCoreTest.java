@@ -168,20 +168,28 @@ class DevicesAtTheCoreTest extends PhoneFixture {
         acme.at("/device-group/0/mbr").put("uplink", "7000000");
         acme.filter("payroll", "203.0.113.0/24", false);
         acme.add("/device-group/0", "device", "{'device-id': 'c'}");
-        assertThat(preview()).contains("update network slice 'hall-alpha'").doesNotContain("restarts");
+        assertThat(preview()).contains("update network slice 'hall-alpha'");
+        assertThat(warnings()).isEmpty();
         apply(acme);
         assertThat(attach("208930100000013").address()).isNotEqualTo(taken);
 
         acme.add("", "small-cell", "{'small-cell-id': 'mast', 'tac': '2'}");
-        assertThat(preview()).contains("restarts the address pools");
+        assertThat(warnings()).contains("restarts the address pools");
         apply(acme);
         assertThat(attach("208930100000013").address()).isEqualTo(taken);
 
         acme.at("/ip-domain/1").put("mtu", 1300);
-        assertThat(preview()).contains("restarts the address pools");
+        assertThat(warnings()).contains("restarts the address pools");
         apply(acme);
         acme.at("").withArrayProperty("slice").remove(1);
-        assertThat(preview()).contains("restarts the address pools", "delete network slice 'hall-beta'");
+        assertThat(warnings()).contains("restarts the address pools");
+        assertThat(preview()).contains("delete network slice 'hall-beta'");
+    }
+
+    private String warnings() {
+        return String.join(
+                "",
+                backend.forecast(acme.id, applied, acme.configuration(), false).warnings());
     }
 
     private String preview() {

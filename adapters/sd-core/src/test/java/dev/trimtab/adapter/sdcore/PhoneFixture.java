@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.http.HttpPatience;
 import dev.trimtab.adapter.kit.http.JsonHttp;
@@ -61,8 +63,12 @@ abstract class PhoneFixture {
         core.close();
     }
 
+    /** The configuration that was applied last. */
+    Configuration applied = new Configuration(JsonNodeFactory.instance.objectNode());
+
     void apply(Works works) throws BackendException {
         backend.apply(works.id, works.configuration());
+        applied = works.configuration();
     }
 
     void assertRefused(Works works, String... words) {

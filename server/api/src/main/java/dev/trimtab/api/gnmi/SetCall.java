@@ -69,6 +69,9 @@ final class SetCall {
                 .map(extension -> claim(extension.getMasterArbitration(), operations))
                 .map(claim -> transactions.arbitration().asMaster(principal, claim, wanted.getDryRun(), change))
                 .orElseGet(change);
+        if (wanted.getDryRun()) {
+            WarningTrailers.add(result.notices());
+        }
         SetResponse.Builder answer = answer(request).setTimestamp(Timestamps.nanos(result.time()));
         if (options.isPresent() || !result.effects().isEmpty()) {
             answer.addExtension(SetExtension.of(outcomes.of(principal, result, wanted)));

@@ -1,5 +1,7 @@
 package dev.trimtab.api.gnmi;
 
+import com.google.common.base.Ascii;
+import dev.trimtab.core.command.Notices;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall;
@@ -8,15 +10,20 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
 
 /** Sends the warnings of a call in its trailers: gNMI's messages have no place for them. */
 final class WarningTrailers implements ServerInterceptor {
     /** Clients refuse metadata of more than 8 KiB. */
     private static final int WARNINGS_MAX = 5;
+
+    private static final int CHARACTERS_MAX = 1200;
 
     private static final Metadata.Key<String> WARNING =
             Metadata.Key.of("trimtab-warning", Metadata.ASCII_STRING_MARSHALLER);
@@ -26,6 +33,25 @@ final class WarningTrailers implements ServerInterceptor {
     static void add(List<String> warnings) {
         Objects.requireNonNull(WARNINGS.get(), "an RPC came past its interceptors")
                 .addAll(warnings);
+    }
+
+    /** Adds the warnings of a dry run, and a line for each reason why values will not be in effect. */
+    static void add(Notices notices) {
+        List<String> lines = new ArrayList<>(notices.warnings());
+        notices.ineffective().stream()
+                .collect(Collectors.groupingBy(Notices.Ineffective::reason, LinkedHashMap::new, Collectors.toList()))
+                .forEach((reason, all) -> lines.add(reason + " Not in effect (" + all.size() + "): "
+                        + all.stream()
+                                .map(one -> one.target() + " " + one.path())
+                                .collect(Collectors.joining(", "))));
+        if (lines.size() > WARNINGS_MAX) {
+            lines.add(
+                    WARNINGS_MAX - 1,
+                    (lines.size() - WARNINGS_MAX + 1) + " more warnings; a dry run over REST lists all");
+        }
+        add(lines.stream()
+                .map(line -> Ascii.truncate(line, CHARACTERS_MAX, "...").replaceAll("[^ -~]", "?"))
+                .toList());
     }
 
     @Override

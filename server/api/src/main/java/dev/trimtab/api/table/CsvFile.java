@@ -79,6 +79,11 @@ public final class CsvFile {
             }
         }
         if (bestScore == 0) {
+            text.lines()
+                    .limit(Header.LINES_MAX)
+                    .forEach(line -> separators(line).stream()
+                            .filter(separator -> separator != BLANK)
+                            .forEach(separator -> file.unknownHeader(split(line, separator))));
             throw Faults.unreadable("none of the first " + Header.LINES_MAX + " lines names " + file.keyColumn() + ". "
                     + file.formats());
         }

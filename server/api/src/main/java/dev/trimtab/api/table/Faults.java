@@ -30,6 +30,13 @@ public final class Faults {
         return new Failure.Malformed(Path.ROOT, why + "; nothing was stored").asException();
     }
 
+    /** Refuses a sheet for a file that is no workbook. */
+    public static void requireNoSheet(String sheet) {
+        if (!sheet.isEmpty()) {
+            throw unreadable("a sheet is named, and the file is no XLSX workbook");
+        }
+    }
+
     public void add(int line, String cause) {
         if (++count <= listedMax) {
             listed.add(new Fault(line, cause));

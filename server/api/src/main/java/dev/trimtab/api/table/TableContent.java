@@ -18,6 +18,12 @@ public interface TableContent {
     /** Takes the names of the header. */
     Columns columns(List<String> names, int line);
 
+    /** Takes the names of a workbook's visible sheets. */
+    default void sheets(List<String> names) {}
+
+    /** Takes each line that could be the header, where none is known to be. It may as well be a row of secrets. */
+    default void unknownHeader(List<String> names) {}
+
     void note(String text);
 
     Faults faults();

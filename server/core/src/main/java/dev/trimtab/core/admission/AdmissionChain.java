@@ -11,10 +11,13 @@ import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,13 @@ public final class AdmissionChain {
         checks = Stream.concat(checks.stream(), Stream.of(check))
                 .sorted(Comparator.comparing(AdmissionCheck::place))
                 .toList();
+    }
+
+    /** As {@link AdmissionCheck#warnings}, for all checks. */
+    public Map<Path, String> warnings(@Nullable NormalizedNode system) {
+        Map<Path, String> all = new LinkedHashMap<>();
+        checks.forEach(check -> all.putAll(check.warnings(system)));
+        return all;
     }
 
     private List<RulePaths> rules(@Nullable NormalizedNode system) {

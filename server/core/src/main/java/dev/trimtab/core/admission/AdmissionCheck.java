@@ -2,7 +2,9 @@ package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.model.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -31,6 +33,11 @@ public interface AdmissionCheck {
     /** Its rules that name nodes of models, in a configuration of {@code system}; null for an empty one. */
     default List<RulePaths> rules(@Nullable NormalizedNode system) {
         return List.of();
+    }
+
+    /** Its settings in a configuration of {@code system} that are valid and probably not meant so: a sentence for each place. */
+    default Map<Path, String> warnings(@Nullable NormalizedNode system) {
+        return Map.of();
     }
 
     /** Called on the caller's thread when its denial has refused a command that was no dry run. */

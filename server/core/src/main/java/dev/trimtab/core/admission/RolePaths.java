@@ -13,6 +13,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -32,7 +33,7 @@ final class RolePaths {
     List<RulePaths> in(@Nullable NormalizedNode system) {
         List<RulePaths> rules = new ArrayList<>();
         for (Role role : roles.in(system).roles()) {
-            Path entry = Path.parse("/system/roles").child(new PathElement("role", Map.of("name", role.name())));
+            Path entry = entry(role);
             for (Permission permission : role.permissions()) {
                 ImmutableMap.of("allow", permission.allow(), "deny", permission.deny())
                         .forEach((effect, paths) -> rules.add(new RulePaths(
@@ -45,6 +46,24 @@ final class RolePaths {
             }
         }
         return rules;
+    }
+
+    /** A warning for each permission that allows nothing. */
+    Map<Path, String> withoutAllow(@Nullable NormalizedNode system) {
+        Map<Path, String> warnings = new LinkedHashMap<>();
+        for (Role role : roles.in(system).roles()) {
+            role.permissions().stream()
+                    .filter(permission -> permission.allow().isEmpty())
+                    .forEach(permission -> warnings.put(
+                            entry(role).child(new PathElement("permission", Map.of("name", permission.name()))),
+                            "The permission " + permission.name() + " of role " + role.name()
+                                    + " has no 'allow', so it allows nothing. Add a path, or / for everything."));
+        }
+        return warnings;
+    }
+
+    private static Path entry(Role role) {
+        return Path.parse("/system/roles").child(new PathElement("role", Map.of("name", role.name())));
     }
 
     private boolean selects(Selector selector, TargetId target, @Nullable NormalizedNode system) {

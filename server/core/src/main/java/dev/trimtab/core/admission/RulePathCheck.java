@@ -43,6 +43,11 @@ record RulePathCheck(Models models, RolePaths roles, Function<@Nullable Normaliz
     }
 
     @Override
+    public Map<Path, String> warnings(@Nullable NormalizedNode system) {
+        return roles.withoutAllow(system);
+    }
+
+    @Override
     public Verdict check(Write write) {
         if (!write.changesSystem()) {
             return Verdict.ALLOW;

@@ -2,15 +2,20 @@ package dev.trimtab.core.candidate;
 
 import dev.trimtab.engine.annotation.AnnotationSweep;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.validation.Verdict;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
@@ -50,9 +55,37 @@ record ValidatedChange(
                     .filter(at -> !at.schema().isKey() && !payload.names(at.id()))
                     .forEach(gone::add);
             if (gone.size() == before || round == ROUNDS_MAX) {
-                return new ValidatedChange(modification, tip, verdict, together(verdict, sweep));
+                return new ValidatedChange(
+                        modification,
+                        tip,
+                        verdict,
+                        together(verdict, sweep).stream()
+                                .map(one -> ofDeletion(one, served, tip))
+                                .toList());
             }
         }
+    }
+
+    /** A reference that is as it was has lost its instance by this change, unless a neighbour in its path's condition has changed. */
+    private static Violation ofDeletion(Violation violation, ServedModel served, DataTreeCandidateTip tip) {
+        if (!"instance-required".equals(violation.appTag()) || violation.value() == null) {
+            return violation;
+        }
+        boolean hasCondition = violation.message().contains("current()");
+        Path place = hasCondition ? violation.path().parent() : violation.path();
+        var id = PathResolver.resolve(served.model(), place).id().getPathArguments();
+        Optional<NormalizedNode> before =
+                NormalizedNodes.findNode(tip.getRootNode().dataBefore(), id);
+        return before.isPresent()
+                        && before.equals(
+                                NormalizedNodes.findNode(tip.getRootNode().dataAfter(), id))
+                ? new Violation(
+                        violation.path(),
+                        violation.rule(),
+                        violation.value(),
+                        "still refers to '" + violation.value() + "', which this change deletes",
+                        violation.appTag())
+                : violation;
     }
 
     private static List<Violation> together(Verdict verdict, AnnotationSweep sweep) {

@@ -5,9 +5,9 @@ import dev.trimtab.model.TargetId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the renderer tells the author of a command, as far as they may read it. It is not stored. */
-public record Notices(List<String> warnings, List<Transfer> transfers) {
-    public static final Notices NONE = new Notices(List.of(), List.of());
+/** What the author of a command is told beside its difference, as far as they may read it. It is not stored. */
+public record Notices(List<String> warnings, List<Transfer> transfers, List<Ineffective> ineffective) {
+    public static final Notices NONE = new Notices(List.of(), List.of(), List.of());
 
     /**
      * A node that a service adopts, or detaches.
@@ -20,8 +20,12 @@ public record Notices(List<String> warnings, List<Transfer> transfers) {
             Path path,
             @Nullable String value) {}
 
+    /** A node that will not be in effect as it is written, with the members of an entry of {@code trimtab-adapter:accounting}. */
+    public record Ineffective(TargetId target, Path path, String status, String reason, String enforced) {}
+
     public Notices {
         warnings = List.copyOf(warnings);
         transfers = List.copyOf(transfers);
+        ineffective = List.copyOf(ineffective);
     }
 }

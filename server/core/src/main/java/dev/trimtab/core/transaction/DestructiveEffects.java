@@ -25,9 +25,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +46,11 @@ final class DestructiveEffects {
 
     void askOf(EffectSource backends) {
         source = backends;
+    }
+
+    @Nullable
+    EffectSource source() {
+        return source;
     }
 
     boolean arePossible(Set<TargetId> changed) {
@@ -153,7 +158,7 @@ final class DestructiveEffects {
     List<DestructiveEffect> seenBy(
             Principal principal, List<DestructiveEffect> effects, Map<TargetId, TargetChange> changed) {
         return effects.stream()
-                .map(effect -> mayRead(principal, effect)
+                .map(effect -> readable(principal, effect.target()).test(effect.path())
                         ? effect
                         : new DestructiveEffect(
                                 known(principal, effect.target(), changed),
@@ -179,17 +184,15 @@ final class DestructiveEffects {
                 .orElse(target);
     }
 
-    private boolean mayRead(Principal principal, DestructiveEffect effect) {
-        var decision = authorizer.decide(principal, Action.READ, effect.target());
-        Optional<TargetView> view = targets.findLoaded(effect.target());
-        return decision.allows(Path.ROOT)
-                || view.filter(target -> authorizer
-                                .visibility(
-                                        decision,
-                                        principal,
-                                        effect.target(),
-                                        target.model().root())
-                                .seesAllOf(effect.path()))
-                        .isPresent();
+    /** Selects the nodes of a target of which a principal may read all. */
+    Predicate<Path> readable(Principal principal, TargetId target) {
+        var decision = authorizer.decide(principal, Action.READ, target);
+        if (decision.allows(Path.ROOT)) {
+            return _ -> true;
+        }
+        var visibility = targets.findLoaded(target)
+                .map(view -> authorizer.visibility(
+                        decision, principal, target, view.model().root()));
+        return path -> visibility.filter(seen -> seen.seesAllOf(path)).isPresent();
     }
 }

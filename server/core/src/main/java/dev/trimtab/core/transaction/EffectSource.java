@@ -1,11 +1,12 @@
 package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 
-/** Asks the adapters of a target what a change destroys. Thread-safe; a call blocks for some seconds at most, and does not fail. */
+/** Asks the adapters of a target what a change destroys or leaves without effect. Thread-safe; a call blocks for some seconds at most, and does not fail. */
 public interface EffectSource {
     /** Whether it is worth asking for a target. Answers at once. */
     boolean mayHaveEffects(TargetId target);
@@ -16,4 +17,14 @@ public interface EffectSource {
 
     /** The destructive effects of removing a target. Asked before it is removed. */
     List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed);
+
+    /** Whether it is worth asking for the {@link #notices} of a target. Answers at once. */
+    default boolean mayHaveNotices(TargetId target) {
+        return false;
+    }
+
+    /** The adapters' warnings of a change, and the values that it leaves without effect. */
+    default Notices notices(TargetSnapshot before, TargetSnapshot after, boolean isUndo) {
+        return Notices.NONE;
+    }
 }

@@ -8,6 +8,7 @@ import dev.trimtab.core.candidate.Previews;
 import dev.trimtab.core.candidate.UnansweredException;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.TargetChange;
@@ -25,18 +26,16 @@ public final class PreviewService {
     private final RightsCheck rights;
     private final VisibleResults visible;
     private final DestructiveEffects effects;
+    private final ChangeNotices notices;
     private final int attemptsMax;
 
     PreviewService(
-            Previews previews,
-            RightsCheck rights,
-            VisibleResults visible,
-            DestructiveEffects effects,
-            int attemptsMax) {
+            Previews previews, RightsCheck rights, VisibleResults visible, ChangeNotices notices, int attemptsMax) {
         this.previews = previews;
         this.rights = rights;
         this.visible = visible;
-        this.effects = effects;
+        this.effects = notices.effects();
+        this.notices = notices;
         this.attemptsMax = attemptsMax;
     }
 
@@ -72,11 +71,19 @@ public final class PreviewService {
 
     /** The same for somebody else's difference, which the principal has to judge and may not be allowed to make. */
     public List<DestructiveEffect> effects(Principal principal, Map<TargetId, TargetChange> changes) {
-        if (!effects.arePossible(changes.keySet())) {
-            return List.of();
-        }
+        return effects.arePossible(changes.keySet()) ? effects(principal, preview(principal, changes)) : List.of();
+    }
+
+    /** The notices of somebody else's difference, as a dry run would give them to the principal. */
+    public Notices notices(Principal principal, Map<TargetId, TargetChange> changes) {
+        return notices.arePossible(changes.keySet())
+                ? notices.of(principal, preview(principal, changes))
+                : Notices.NONE;
+    }
+
+    private Preview preview(Principal principal, Map<TargetId, TargetChange> changes) {
         var command = new Command(principal, DestructiveEffects.operations(changes));
-        return effects(principal, preview(command, _ -> command.operations()));
+        return preview(command, _ -> command.operations());
     }
 
     /** Whether a preview would still come to the same, as far as the configurations decide it. */

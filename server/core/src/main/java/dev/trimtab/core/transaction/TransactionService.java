@@ -8,6 +8,7 @@ import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Answers;
 import dev.trimtab.core.candidate.Attempt;
+import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.candidate.OtherVersion;
 import dev.trimtab.core.candidate.PendingCommand;
@@ -81,6 +82,7 @@ public final class TransactionService implements AutoCloseable {
     private final ConfirmedCommits confirmedCommits;
     private final ClientArbitration arbitration;
     private final DestructiveEffects effects;
+    private final ChangeNotices notices;
     private final List<CommitObserver> observers = new CopyOnWriteArrayList<>();
 
     public TransactionService(
@@ -128,7 +130,8 @@ public final class TransactionService implements AutoCloseable {
         this.confirmedCommits = new ConfirmedCommits(this, store, targets, authorizer, audit, clock);
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.effects = new DestructiveEffects(targets, authorizer);
-        this.previews = new PreviewService(committer.previews(), rights, visible, effects, settings.preparationsMax());
+        this.notices = new ChangeNotices(targets, committer.admission(), effects, authorizer);
+        this.previews = new PreviewService(committer.previews(), rights, visible, notices, settings.preparationsMax());
         this.rollbacks =
                 new RollbackService(this, store, earlierTargets, rights, this.audit, settings.preparationsMax());
         committer.admission().add(confirmedCommits.locks());
@@ -325,11 +328,10 @@ public final class TransactionService implements AutoCloseable {
             dependencies = pending.dependencies();
             switch (queue.attempt(pending)) {
                 case Attempt.Done(CommitResult result) -> {
-                    return visible.of(
-                            command,
-                            result,
-                            () -> effects.of(
-                                    command, requireNonNull(pending.parts().get()), removals));
+                    Map<TargetId, Candidate.Part> parts =
+                            requireNonNull(pending.parts().get());
+                    CommitResult seen = visible.of(command, result, () -> effects.of(command, parts, removals));
+                    return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
                 }
                 case Attempt.Objected(Objection objection) -> throw admission().answer(command, objection);
                 case Attempt.Unanswered(var questions) -> {

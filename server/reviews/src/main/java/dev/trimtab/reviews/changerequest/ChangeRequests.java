@@ -3,6 +3,7 @@ package dev.trimtab.reviews.changerequest;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.log.history.VisibleChanges;
@@ -148,6 +149,13 @@ public final class ChangeRequests {
         return view.status().isOpen() && !view.request().callsAction()
                 ? kernel.transactions().previews().effects(principal, requests.changes(view.request()))
                 : List.of();
+    }
+
+    /** The warnings that an open request would have now, and the values that it would leave without effect. */
+    public Notices notices(Principal principal, View view) {
+        return view.status().isOpen() && !view.request().callsAction()
+                ? kernel.transactions().previews().notices(principal, requests.changes(view.request()))
+                : Notices.NONE;
     }
 
     /** Approves or rejects a request. An approval can be turned into a rejection until the commit. A submitted change set is gone then. */

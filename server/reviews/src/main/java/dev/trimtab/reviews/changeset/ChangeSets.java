@@ -6,7 +6,6 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.MistakesException;
-import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.log.ConfigStore;
@@ -248,11 +247,11 @@ public final class ChangeSets {
         return reviews.of(owner, draft(owner, id));
     }
 
-    /** The admission chain's objections to a valid change set. */
-    public List<Objection> objections(Principal owner, ChangeSet set) {
+    /** The dry run of a valid change set, with the admission chain's objections; empty for one without changes. */
+    public Optional<CommitResult> dryRun(Principal owner, ChangeSet set) {
         return set.changes().isEmpty()
-                ? List.of()
-                : transactions.tryOut(new Command(owner, set.operations())).objections();
+                ? Optional.empty()
+                : Optional.of(transactions.tryOut(new Command(owner, set.operations())));
     }
 
     /** A target as the change set would leave it, as far as its owner may see it; empty where there is none. */

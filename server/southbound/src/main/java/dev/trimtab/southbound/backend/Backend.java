@@ -205,6 +205,17 @@ public interface Backend extends AutoCloseable {
         return Optional.of(List.of());
     }
 
+    /** What a change leaves without effect, and the adapter's warnings. */
+    record Forecast(List<Remark> remarks, List<String> warnings) {
+        public static final Forecast NONE = new Forecast(List.of(), List.of());
+    }
+
+    /** The forecast of a change; otherwise as {@link #effects}. */
+    default Optional<Forecast> forecast(String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
+        return Optional.of(Forecast.NONE);
+    }
+
     /** Present for an adapter that reads its systems in the terms of the model; known as {@link #features} are. */
     default Optional<Inspection> inspection() {
         return Optional.empty();

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one adapter what it destroys to go from one configuration to another. Both are sent as differences to one that the adapter
+ * Asks one adapter about the change from one configuration to another. Both are sent as differences to one that the adapter
  * remembers, so the question costs what the change does, and has the same answer however far the adapter is. Thread-safe.
  */
 public record EffectQuery(Backend backend, SentRevisions held) {
@@ -28,17 +28,33 @@ public record EffectQuery(Backend backend, SentRevisions held) {
         BackendChange change = after == null
                 ? new BackendChange(0, List.of(Path.ROOT), List.of(), List.of())
                 : difference(before, after);
-        if (change.isEmpty()) {
-            return List.of();
-        }
+        return change.isEmpty()
+                ? List.of()
+                : ask(before, (base, toBefore) -> backend.effects(base, toBefore, change, isUndo));
+    }
+
+    public Backend.Forecast forecast(TargetSnapshot before, TargetSnapshot after, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
+        BackendChange change = difference(before, after);
+        return change.isEmpty()
+                ? Backend.Forecast.NONE
+                : ask(before, (base, toBefore) -> backend.forecast(base, toBefore, change, isUndo));
+    }
+
+    private interface Question<T> {
+        /** Empty if the adapter does not remember the base. */
+        Optional<T> on(String base, BackendChange toBefore) throws BackendRefusedException, BackendUnavailableException;
+    }
+
+    private <T> T ask(TargetSnapshot before, Question<T> question)
+            throws BackendRefusedException, BackendUnavailableException {
         TargetSnapshot base = held.confirmed()
                 .filter(confirmed -> confirmed.model().equals(before.model()))
                 .orElse(null);
-        Optional<List<SystemEffect>> effects =
-                base == null ? Optional.empty() : backend.effects(name(base), difference(base, before), change, isUndo);
-        return effects.isPresent()
-                ? effects.get()
-                : backend.effects("", Difference.whole(0, before), change, isUndo)
+        Optional<T> answer = base == null ? Optional.empty() : question.on(name(base), difference(base, before));
+        return answer.isPresent()
+                ? answer.get()
+                : question.on("", Difference.whole(0, before))
                         .orElseThrow(() -> new BackendUnavailableException("the adapter does not name its effects"));
     }
 

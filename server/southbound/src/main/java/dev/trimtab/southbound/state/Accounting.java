@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class Accounting {
     private static final Logger log = LoggerFactory.getLogger(Accounting.class);
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Path ACCOUNTING = Path.parse("/trimtab-adapter:accounting");
+    public static final Path ACCOUNTING = Path.parse("/trimtab-adapter:accounting");
     private static final Set<String> STATUSES = Set.of("refused", "not-sent", "differs", "not-needed");
 
     private final StateReport report;
@@ -88,6 +88,16 @@ public final class Accounting {
         return remarks.stream()
                 .sorted(Comparator.comparing(remark -> remark.path().toString()))
                 .toList();
+    }
+
+    /** Reads the accounting of a change. */
+    public static Backend.Forecast forecast(byte[] json) throws IOException {
+        JsonNode answer = JSON.readTree(json);
+        List<Remark> remarks = new ArrayList<>();
+        collect(answer.path("not-in-effect"), remarks);
+        return new Backend.Forecast(
+                remarks,
+                answer.path("warning").valueStream().map(JsonNode::asText).toList());
     }
 
     /** An adapter may answer with the list, or with each entry. */

@@ -233,6 +233,11 @@ public final class ConfigNode {
         remark(whole(), new Remark(path, Remark.Status.NOT_NEEDED, reason));
     }
 
+    /** As {@link #notNeeded(String)}, of a member of this node, if that is configured. */
+    public void notNeeded(String name, String reason) {
+        remark(member(name), new Remark(path.child(plain(name)), Remark.Status.NOT_NEEDED, reason));
+    }
+
     private void remark(JsonNode node, Remark remark) {
         if (usage != null && !node.isMissingNode()) {
             usage.note(remark);

@@ -3,6 +3,8 @@ package dev.trimtab.adapter.kit.objects;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.Forecast;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -16,13 +18,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Finds what a change does to each object, and asks the client what that destroys. Thread-safe. */
+/** Finds what a change does to each object, and asks the client what that destroys or endangers. Thread-safe. */
 final class ObjectEffects implements EffectAnalyzer {
     private final SystemClient client;
     private final Ledgers ledgers;
     private final Function<TargetId, Translator> translators;
 
-    /** @param translators not those that changes use, so that neither waits for the other */
+    /** @param translators for {@link #effects} not those that changes use, so that neither waits for the other */
     ObjectEffects(SystemClient client, Ledgers ledgers, Function<TargetId, Translator> translators) {
         this.client = client;
         this.ledgers = ledgers;
@@ -32,9 +34,23 @@ final class ObjectEffects implements EffectAnalyzer {
     @Override
     public List<DestructiveEffect> effects(TargetId target, Configuration before, Configuration after, boolean isUndo) {
         Translator translator = translators.apply(target);
+        List<ObjectChange> changes =
+                changes(target, translator.translate(before.json()), translator.translate(after.json()), isUndo);
+        return changes.isEmpty() ? List.of() : client.effects(changes);
+    }
+
+    Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
+        Translator translator = translators.apply(target);
+        List<Remark> old = new ArrayList<>();
+        List<Remark> now = new ArrayList<>();
+        List<ObjectChange> changes =
+                changes(target, translator.preview(before.json(), old), translator.preview(after.json(), now), isUndo);
+        return new Forecast(old, now, client.warnings(changes));
+    }
+
+    private List<ObjectChange> changes(
+            TargetId target, Map<URI, SystemContent> old, Map<URI, SystemContent> now, boolean isUndo) {
         Ledger ledger = ledgers.of(target);
-        Map<URI, SystemContent> old = translator.translate(before.json());
-        Map<URI, SystemContent> now = translator.translate(after.json());
         Set<URI> systems = new TreeSet<>(old.keySet());
         systems.addAll(now.keySet());
         if (old.containsKey(Wanted.UNKNOWN)) {
@@ -49,7 +65,7 @@ final class ObjectEffects implements EffectAnalyzer {
                 changes.addAll(difference.changes(ledger, isUndo));
             }
         }
-        return changes.isEmpty() ? List.of() : client.effects(changes);
+        return changes;
     }
 
     /** A system that got nothing of a configuration, or not all, still has what it accepted before. */

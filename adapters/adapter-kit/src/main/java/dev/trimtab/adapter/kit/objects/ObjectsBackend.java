@@ -14,6 +14,7 @@ import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Fence;
+import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
@@ -303,6 +304,11 @@ public final class ObjectsBackend implements Backend {
                 ? Optional.of(new ObjectEffects(
                         client, ledgers, target -> translator(target, effectTranslators, Combination.Held.NOTHING)))
                 : Optional.empty();
+    }
+
+    @Override
+    public Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
+        return new ObjectEffects(client, ledgers, this::translator).forecast(target, before, after, isUndo);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.SystemAlarm;
@@ -264,4 +265,9 @@ public interface SystemClient extends AutoCloseable {
 
     @Override
     void close();
+
+    /** What people should know before they commit these changes, as in {@link Forecast}. Asks no system. */
+    default List<String> warnings(List<ObjectChange> changes) {
+        return List.of();
+    }
 }

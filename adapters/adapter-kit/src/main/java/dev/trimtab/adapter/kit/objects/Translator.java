@@ -79,6 +79,18 @@ final class Translator {
         }
     }
 
+    /** As {@link #preview}, and adds the remarks of that configuration to {@code found}. */
+    synchronized Map<URI, SystemContent> preview(JsonNode configuration, List<Remark> found) {
+        Supplier<List<Remark>> before = remarks;
+        try {
+            Map<URI, SystemContent> all = translate(configuration);
+            found.addAll(remarks(configuration));
+            return all;
+        } finally {
+            remarks = before;
+        }
+    }
+
     /** What each system is to hold; a mistake at one is no matter of the others. */
     synchronized Map<URI, SystemContent> translate(JsonNode configuration) {
         ConfigNode root = ConfigNode.root(configuration, lists);

@@ -10,6 +10,7 @@ import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
+import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.objects.ObjectsBackend;
@@ -108,6 +109,11 @@ final class ProjectsBackend implements Backend {
     public void onStateChange(Consumer<TargetId> listener) {
         objects.onStateChange(listener);
         clusters.onStateChange(listener);
+    }
+
+    @Override
+    public Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
+        return objects.forecast(target, before, after, isUndo);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.http;
 
+import com.google.common.base.Splitter;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A request's query, of which every parameter is known, used once and well-formed. */
 public final class Query {
+    private static final int PAIRS_CHARS_MAX = 4096;
+
     public static final Query NONE = new Query(Map.of());
 
     private final Map<String, List<String>> parameters;
@@ -140,5 +144,22 @@ public final class Query {
             throw Json.malformed(
                     "query parameter '" + name + "' is '" + text + "', not a time such as 2026-11-21T10:00:00Z");
         }
+    }
+
+    /** Reads {@code a=1,b=2}. A comma that no {@code name=} follows belongs to the value. */
+    public Map<String, String> pairs(String parameter) {
+        String text = text(parameter, "");
+        if (text.length() > PAIRS_CHARS_MAX) {
+            throw Json.malformed(
+                    "query parameter '" + parameter + "' has more than " + PAIRS_CHARS_MAX + " characters");
+        }
+        Map<String, String> pairs = new LinkedHashMap<>();
+        for (String pair : Splitter.onPattern(",(?=[^,=]+=)").omitEmptyStrings().split(text)) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length < 2 || pairs.put(parts[0].strip(), parts[1].strip()) != null) {
+                throw Json.malformed("'" + pair + "' in the " + parameter + " is not NAME=VALUE, or is there twice");
+            }
+        }
+        return pairs;
     }
 }

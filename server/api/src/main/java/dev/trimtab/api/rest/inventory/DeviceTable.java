@@ -54,7 +54,7 @@ final class DeviceTable implements TableContent {
     private long valueCount;
 
     /** @param columns fields by headings, beside those that are known */
-    record Options(Map<String, String> columns, boolean mapsNames, boolean skipsWithoutAddress) {}
+    record Options(String sheet, Map<String, String> columns, boolean mapsNames, boolean skipsWithoutAddress) {}
 
     /** A row without faults. */
     record Device(int line, String name, Map<String, JsonNode> values) {}
@@ -66,8 +66,9 @@ final class DeviceTable implements TableContent {
 
     void read(byte[] bytes) {
         if (XlsxFile.is(bytes)) {
-            XlsxFile.read(bytes, this);
+            XlsxFile.read(bytes, options.sheet(), this);
         } else {
+            Faults.requireNoSheet(options.sheet());
             CsvFile.read(Texts.decode(bytes), this);
         }
         if (devices.isEmpty() && faults.isEmpty()) {

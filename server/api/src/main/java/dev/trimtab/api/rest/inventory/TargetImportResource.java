@@ -1,7 +1,6 @@
 package dev.trimtab.api.rest.inventory;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.base.Splitter;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
@@ -24,7 +23,7 @@ import java.util.Objects;
 /** {@code POST /api/v1/target-imports}: the body is a table of devices, and becomes one transaction. */
 public record TargetImportResource(Kernel kernel, Changes changes) {
     private static final int BYTES_MAX = 32 << 20;
-    private static final int PAIRS_CHARS_MAX = 4096;
+
     private static final int STAGES_MAX = 3;
 
     public void post(Call<?> call) {
@@ -43,6 +42,7 @@ public record TargetImportResource(Kernel kernel, Changes changes) {
         var table = new DeviceTable(
                 fields,
                 new DeviceTable.Options(
+                        query.text("sheet", ""),
                         columns(query, fields),
                         query.truth("map-names", false),
                         query.truth("skip-without-address", false)));
@@ -74,7 +74,7 @@ public record TargetImportResource(Kernel kernel, Changes changes) {
     }
 
     private static Map<String, String> columns(Query query, TargetFields fields) {
-        Map<String, String> columns = pairs(query, "columns");
+        Map<String, String> columns = query.pairs("columns");
         columns.values().stream()
                 .filter(field -> !field.equals(TargetFields.IGNORE) && !field.equals(TargetFields.TAGS))
                 .forEach(field -> requireField(fields, field));
@@ -83,7 +83,7 @@ public record TargetImportResource(Kernel kernel, Changes changes) {
 
     private static Map<String, JsonNode> defaults(Query query, TargetFields fields) {
         Map<String, JsonNode> defaults = new LinkedHashMap<>();
-        pairs(query, "defaults").forEach((field, text) -> {
+        query.pairs("defaults").forEach((field, text) -> {
             requireField(fields, field);
             if (field.equals(TargetFields.NAME)) {
                 throw Json.malformed("the name can have no default");
@@ -101,22 +101,5 @@ public record TargetImportResource(Kernel kernel, Changes changes) {
         if (fields.leaf(field).isEmpty()) {
             throw Json.malformed("'" + field + "' is no leaf of a target or its connection, and no label:NAME");
         }
-    }
-
-    /** Reads {@code a=1,b=2}. A comma that no {@code name=} follows belongs to the value. */
-    private static Map<String, String> pairs(Query query, String parameter) {
-        String text = query.text(parameter, "");
-        if (text.length() > PAIRS_CHARS_MAX) {
-            throw Json.malformed(
-                    "query parameter '" + parameter + "' has more than " + PAIRS_CHARS_MAX + " characters");
-        }
-        Map<String, String> pairs = new LinkedHashMap<>();
-        for (String pair : Splitter.onPattern(",(?=[^,=]+=)").omitEmptyStrings().split(text)) {
-            String[] parts = pair.split("=", 2);
-            if (parts.length < 2 || pairs.put(parts[0].strip(), parts[1].strip()) != null) {
-                throw Json.malformed("'" + pair + "' in the " + parameter + " is not NAME=VALUE, or is there twice");
-            }
-        }
-        return pairs;
     }
 }

@@ -12,6 +12,7 @@ import dev.trimtab.contract.reviews.ApprovalRuleDto;
 import dev.trimtab.contract.reviews.NewChangeRequestDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
 import dev.trimtab.core.read.ReadService;
@@ -21,6 +22,7 @@ import dev.trimtab.reviews.changerequest.ChangeRequest;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changerequest.ChangeRequests.View;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,9 +125,13 @@ public record ChangeRequestResource(
         boolean needsOthers = view.status() == ChangeRequest.Status.WAITING && !view.mayDecide();
         List<ApiTargetChangeDto> changes =
                 each(shown.entrySet(), one -> TransactionJson.change(one.getKey(), one.getValue()));
+        Notices notices = requests.notices(principal, view);
+        List<String> all = new ArrayList<>(needsOthers ? warnings.of(view.request(), shown) : List.of());
+        all.addAll(notices.warnings());
         return summary.withChanges(changes)
                 .withEditGroups(EditGroups.ofMany(changes))
-                .withWarnings(needsOthers ? nullIfEmpty(warnings.of(view.request(), shown)) : null)
+                .withWarnings(nullIfEmpty(all))
+                .withNotInEffect(TransactionJson.notInEffect(notices))
                 .withTransaction(transaction(principal, view.request()).orElse(null));
     }
 

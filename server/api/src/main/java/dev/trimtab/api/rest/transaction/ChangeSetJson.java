@@ -15,6 +15,7 @@ import dev.trimtab.contract.reviews.ReviewDto;
 import dev.trimtab.contract.reviews.ReviewEditDto;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetLockedException;
@@ -81,7 +82,7 @@ public final class ChangeSetJson {
     }
 
     /** {@code valid} says whether nothing would refuse it; conflicts are for the owner to decide. */
-    static ReviewDto review(Review review, List<Objection> objections) {
+    static ReviewDto review(Review review, List<Objection> objections, Notices notices) {
         List<ReviewEditDto> edits = new ArrayList<>();
         List<ApiTargetChangeDto> migrations = new ArrayList<>();
         new TreeMap<>(review.preview().changes()).forEach((target, change) -> {
@@ -97,8 +98,9 @@ public final class ChangeSetJson {
         List<ApiViolationDto> violations = MistakeJson.violations(mistakes, number -> operation(review.set(), number));
         return new ReviewDto(edits, violations, conflicts(review.conflicts()), mistakes.isEmpty())
                 .withMigrations(nullIfEmpty(migrations))
-                .withWarnings(nullIfEmpty(review.preview().notices().warnings()))
-                .withTransfers(TransactionJson.transfers(review.preview().notices()));
+                .withNotInEffect(TransactionJson.notInEffect(notices))
+                .withWarnings(nullIfEmpty(notices.warnings()))
+                .withTransfers(TransactionJson.transfers(notices));
     }
 
     private static List<Mistake> mistakes(Objection objection, ChangeSet set) {

@@ -21,6 +21,7 @@ import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Objection;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
@@ -33,6 +34,7 @@ import dev.trimtab.reviews.changeset.Review;
 import io.javalin.http.Context;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -106,10 +108,12 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
         Principal principal = call.principal();
         Review review = sets.review(principal, call.param("id"));
         if (!review.mistakes().isEmpty()) {
-            return ChangeSetJson.review(review, List.of());
+            return ChangeSetJson.review(review, List.of(), review.preview().notices());
         }
-        List<Objection> objections = sets.objections(principal, review.set());
-        return ChangeSetJson.review(review, objections)
+        Optional<CommitResult> dryRun = sets.dryRun(principal, review.set());
+        List<Objection> objections = dryRun.map(CommitResult::objections).orElse(List.of());
+        return ChangeSetJson.review(
+                        review, objections, dryRun.map(CommitResult::notices).orElse(Notices.NONE))
                 .withEffects(changes.effects(principal, review.preview()))
                 .withPreviews(changes.previews(principal, review.preview().changes(), false))
                 .withObjections(TransactionJson.objections(objections))

@@ -239,6 +239,7 @@ public final class Changes {
         return options.dryRun()
                 ? body.withPreviews(previews(principal, result.targets(), result.isUndo()))
                         .withGroups(EditGroups.ofMany(targets))
+                        .withNotInEffect(TransactionJson.notInEffect(result.notices()))
                         .withObjections(TransactionJson.objections(result.objections()))
                         .withTransfers(TransactionJson.transfers(result.notices()))
                 : body.withPendingCommit(pendingCommit(principal, result, options.confirmation()));
@@ -277,7 +278,8 @@ public final class Changes {
     }
 
     /** The destructive effects of a valid change set; null for none. */
-    @Nullable List<ApiEffectDto> effects(Principal principal, Preview preview) {
+    @Nullable
+    List<ApiEffectDto> effects(Principal principal, Preview preview) {
         return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 

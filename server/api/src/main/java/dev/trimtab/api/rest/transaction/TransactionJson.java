@@ -8,6 +8,7 @@ import static dev.trimtab.api.rest.http.Dtos.raw;
 import dev.trimtab.contract.common.ApiBackendStatusDto;
 import dev.trimtab.contract.common.ApiEditDto;
 import dev.trimtab.contract.common.ApiEffectDto;
+import dev.trimtab.contract.common.ApiIneffectiveDto;
 import dev.trimtab.contract.common.ApiMigratedDto;
 import dev.trimtab.contract.common.ApiMigrationNoteDto;
 import dev.trimtab.contract.common.ApiObjectionDto;
@@ -183,5 +184,17 @@ public record TransactionJson(Backends backends, PastService past) {
                         one.target().value(),
                         one.path().toString(),
                         one.value())));
+    }
+
+    /** Null for none. */
+    public static @Nullable List<ApiIneffectiveDto> notInEffect(Notices notices) {
+        return nullIfEmpty(each(
+                notices.ineffective(),
+                one -> new ApiIneffectiveDto(
+                        one.target().value(),
+                        one.path().toString(),
+                        one.status(),
+                        one.reason(),
+                        nullIfEmpty(one.enforced()))));
     }
 }

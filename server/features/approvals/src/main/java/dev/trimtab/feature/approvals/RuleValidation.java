@@ -14,12 +14,19 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** Whoever writes a rule believes that something is protected, so a new path must be in a model of its targets. Beside such a path, a rule may have those of other versions, for a migration. */
-record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models) implements AdmissionCheck {
+record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models, Predicate<String> hasMembers)
+        implements AdmissionCheck {
     @Override
     public Check place() {
         return Check.SETTINGS;
@@ -47,6 +54,22 @@ record RuleValidation(SystemSection<List<ApprovalRule>> section, Models models) 
             }
         }
         return Verdict.ofSettings(violations);
+    }
+
+    @Override
+    public Map<Path, String> warnings(@Nullable NormalizedNode system) {
+        Map<Path, String> warnings = new LinkedHashMap<>();
+        for (ApprovalRule rule : section.in(system)) {
+            String empty =
+                    rule.groups().stream().filter(hasMembers.negate()).sorted().collect(Collectors.joining(" or "));
+            if (!empty.isEmpty()) {
+                warnings.put(
+                        rule.entry(),
+                        "Nobody is known in " + empty + ", who would approve under the rule " + rule.name()
+                                + ". Add a member first, unless your identity provider has one: changing the rule needs an approval too.");
+            }
+        }
+        return warnings;
     }
 
     private static boolean isIn(Stream<LoadedModel> some, Path path) {

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.sims;
 
 import static dev.trimtab.api.rest.http.Dtos.each;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.word;
 
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.contract.common.ApiChangeDto;
+import dev.trimtab.contract.sims.SimColumnDto;
 import dev.trimtab.contract.sims.SimCountsDto;
 import dev.trimtab.contract.sims.SimImportDto;
 import dev.trimtab.contract.sims.SimRowDto;
@@ -15,11 +17,13 @@ import dev.trimtab.feature.sims.ImportPlan.Entry;
 import dev.trimtab.feature.sims.ImportPlan.Outcome;
 import dev.trimtab.feature.sims.file.Card;
 import dev.trimtab.feature.sims.file.Field;
+import dev.trimtab.feature.sims.file.Layout;
 import dev.trimtab.feature.sims.file.SimFile;
 import dev.trimtab.model.Value;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +84,30 @@ record ImportJson(SimFile file, ImportPlan cards, DevicePlan devices, ImportOpti
         }
     }
 
-    SimImportDto summary(ApiChangeDto change) {
+    /** The change's warnings, and one for the IMSIs that do not begin with the digits of the site's network. */
+    private List<String> warnings(ApiChangeDto change, String network) {
+        List<Card> foreign = file.cards().stream()
+                .filter(card -> !Objects.requireNonNullElse(card.get(Field.IMSI), network)
+                        .startsWith(network))
+                .toList();
+        List<String> warnings = new ArrayList<>(change.warningsOrEmpty());
+        if (!foreign.isEmpty()) {
+            warnings.add("The IMSI in line " + foreign.getFirst().line() + " is of another network"
+                    + (foreign.size() > 1 ? ", as are " + (foreign.size() - 1) + " more" : "")
+                    + ": those of this site begin with " + network + ", its MCC and MNC. Such a card may not attach.");
+        }
+        return warnings;
+    }
+
+    static List<SimColumnDto> columns(Layout layout) {
+        return each(
+                layout.columns(),
+                column -> new SimColumnDto(
+                        column.heading(),
+                        column.field() == null ? null : column.field().title()));
+    }
+
+    SimImportDto summary(ApiChangeDto change, String network, Layout layout) {
         var counts = new SimCountsDto(
                 count(Outcome.NEW),
                 count(Outcome.CHANGED),
@@ -97,15 +124,17 @@ record ImportJson(SimFile file, ImportPlan cards, DevicePlan devices, ImportOpti
                 .map(this::row)
                 .toList();
         return new SimImportDto(
-                change,
-                file.format(),
-                counts,
-                withKeys,
-                devices.made(),
-                devices.joining(),
-                List.copyOf(file.dropped()),
-                List.copyOf(file.notes()),
-                rows);
+                        change.withWarnings(nullIfEmpty(warnings(change, network))),
+                        file.format(),
+                        counts,
+                        withKeys,
+                        devices.made(),
+                        devices.joining(),
+                        List.copyOf(file.dropped()),
+                        List.copyOf(file.notes()),
+                        rows)
+                .withSheets(nullIfEmpty(layout.sheets()))
+                .withColumns(nullIfEmpty(columns(layout)));
     }
 
     private int count(Outcome outcome) {

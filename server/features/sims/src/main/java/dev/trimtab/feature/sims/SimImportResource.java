@@ -2,6 +2,8 @@ package dev.trimtab.feature.sims;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
+import dev.trimtab.api.rest.http.ProblemException;
+import dev.trimtab.api.rest.http.Problems;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
@@ -13,6 +15,7 @@ import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.feature.sims.file.Layout;
 import dev.trimtab.feature.sims.file.SimFile;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -47,11 +50,18 @@ record SimImportResource(ReadService reads, Changes changes) {
         ImportOptions options = options(call.ctx(), query);
         VisibleTarget visible = reads.read(call.principal(), Action.READ, target);
         byte[] body = call.file(SimFile.BYTES_MAX);
+        var layout = new Layout(query.text("sheet", ""), query.pairs("columns"));
         for (int attempt = 1; ; attempt++) {
             try {
-                run(call, new SiteCards(visible, site), SimFile.read(body), options, write);
+                run(call, new SiteCards(visible, site), SimFile.read(body, layout), options, write, layout);
                 return;
             } catch (FailureException e) {
+                if (e.failure() instanceof Failure.Malformed || e.failure() instanceof Failure.Invalid) {
+                    // Another sheet, or another meaning of a column, may mend it.
+                    throw new ProblemException(Problems.of(e.failure())
+                            .with("sheets", layout.sheets())
+                            .with("columns", ImportJson.columns(layout)));
+                }
                 if (!(e.failure() instanceof Failure.Conflict) || attempt == ATTEMPTS) {
                     throw e;
                 }
@@ -60,7 +70,8 @@ record SimImportResource(ReadService reads, Changes changes) {
         }
     }
 
-    private void run(Call<?> call, SiteCards site, SimFile file, ImportOptions options, WriteOptions write) {
+    private void run(
+            Call<?> call, SiteCards site, SimFile file, ImportOptions options, WriteOptions write, Layout layout) {
         requireNoFaults(file, site); // the plan would only repeat them
         var cards = new ImportPlan(file, site, options);
         var json = new ImportJson(file, cards, new DevicePlan(file, cards, site, options), options);
@@ -79,7 +90,7 @@ record SimImportResource(ReadService reads, Changes changes) {
             }
             throw e;
         }
-        Changes.send(call.ctx(), json.summary(changes.answerOf(call, result, write, false)));
+        Changes.send(call.ctx(), json.summary(changes.answerOf(call, result, write, false), site.network(), layout));
     }
 
     /** Names the line of each card that breaks the model. */

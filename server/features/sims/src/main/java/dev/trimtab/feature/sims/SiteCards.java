@@ -114,6 +114,16 @@ final class SiteCards {
         return cards;
     }
 
+    /** The MCC and the MNC, with which the IMSIs of the site's own network begin; empty if the site has none. */
+    String network() {
+        var network = new StringBuilder();
+        entries(
+                "imsi-definition",
+                entry -> network.append(entry.path("mcc").asText())
+                        .append(entry.path("mnc").asText()));
+        return network.toString();
+    }
+
     /** The card of each device; an empty text for a device without one. */
     Map<String, String> devices() {
         Map<String, String> devices = new HashMap<>();

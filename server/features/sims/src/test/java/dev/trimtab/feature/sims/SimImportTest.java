@@ -54,6 +54,33 @@ final class SimImportTest extends SimsFixture {
     }
 
     @Test
+    void imsiOfAnotherNetworkIsWarnedOf() {
+        ok(rest.put(
+                SITE + "/imsi-definition",
+                "{'mcc': '001', 'mnc': '01', 'enterprise': 0, 'format': 'CCCNNSSSSSSSSSS'}"));
+
+        assertThat(ok(load("&dry-run", FILE)).has("warnings")).isFalse();
+        assertThat(ok(load("&dry-run", "IMSI\n001010000000101\n999700000012345"))
+                        .path("warnings")
+                        .toString())
+                .contains("line 3 is of another network", "00101");
+    }
+
+    @Test
+    void refusalOffersTheHeadingsToMapAndNoValue() {
+        String file = "Teilnehmer;Geheimnis;OPc;Status\n001010000000101;" + K1 + ";" + OPC + ";shipped";
+
+        assertThat(load("", file).json().path("columns").findValuesAsText("heading"))
+                .containsExactly("Teilnehmer", "Geheimnis", "OPc", "Status");
+        assertThat(load("", file.lines().toList().getLast()).text()).doesNotContain(K1, OPC, "00101");
+        assertThat(load("&columns=Teilnehmer=PIN", file).text()).contains("a column can mean");
+        assertThat(load("&columns=Teilnehmer=IMSI,Other=K", file).text()).contains("has no column 'other'");
+        assertThat(load("&sheet=Cards", file).text()).contains("no XLSX workbook");
+        ok(load("&columns=Teilnehmer=IMSI,Geheimnis=K,Status=ignore", file));
+        assertThat(configuration()).contains(FIRST, K1);
+    }
+
+    @Test
     void formIsRefusedWithTheWayToSendAFile() {
         Answer answer = load("", FILE, "Content-Type", "multipart/form-data; boundary=x");
 

@@ -374,13 +374,23 @@ final class GnmiBackend implements Backend {
     public Optional<List<SystemEffect>> effects(
             String base, BackendChange toBefore, BackendChange change, boolean isUndo)
             throws BackendRefusedException, BackendUnavailableException {
-        return new GnmiEffects(connection)
-                .ask(EffectsRequest.newBuilder()
-                        .setBase(base)
-                        .setToBefore(request(toBefore, false))
-                        .setChange(request(change, false))
-                        .setUndo(isUndo)
-                        .build());
+        return new GnmiEffects(connection).effects(question(base, toBefore, change, isUndo));
+    }
+
+    @Override
+    public Optional<Forecast> forecast(String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
+        return new GnmiEffects(connection).forecast(question(base, toBefore, change, isUndo));
+    }
+
+    private EffectsRequest question(String base, BackendChange toBefore, BackendChange change, boolean isUndo)
+            throws BackendRefusedException, BackendUnavailableException {
+        return EffectsRequest.newBuilder()
+                .setBase(base)
+                .setToBefore(request(toBefore, false))
+                .setChange(request(change, false))
+                .setUndo(isUndo)
+                .build();
     }
 
     @Override

@@ -5,6 +5,7 @@ import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Problem;
 import dev.trimtab.api.rest.http.ProblemException;
@@ -93,6 +94,8 @@ public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
                 .withUncomparedCount((long) notes.uncompared().size())
                 .withUncompared(listed(notes.uncompared()))
                 .withEffects(TransactionJson.effects(dryRun.effects()))
+                .withWarnings(Dtos.nullIfEmpty(dryRun.notices().warnings()))
+                .withNotInEffect(TransactionJson.notInEffect(dryRun.notices()))
                 .withObjections(TransactionJson.objections(dryRun.objections()))
                 .withPreviews(changes.previews(principal, planned, false));
     }

@@ -145,7 +145,8 @@ final class Rendering {
                 outputs.values().stream()
                         .flatMap(TargetOutput::transfers)
                         .filter(one -> refusals.mayRead(one.target(), one.path()))
-                        .toList());
+                        .toList(),
+                List.of());
     }
 
     private void requireMayAllocate(List<Operation> allocations) {

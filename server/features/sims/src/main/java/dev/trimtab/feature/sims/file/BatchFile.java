@@ -6,6 +6,7 @@ import dev.trimtab.api.table.Header;
 import dev.trimtab.api.table.Texts;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -61,9 +62,9 @@ final class BatchFile {
     private static Header header(String variables, int line, SimFile file) {
         List<String> names =
                 Splitter.on('/').trimResults().limit(Header.COLUMNS_MAX + 1).splitToList(variables);
-        if (new CardTable(file).score(names) == 0) {
+        if (new CardTable(file, new Layout("", Map.of())).score(names) == 0) {
             throw Faults.unreadable("var_Out in line " + line + " names neither IMSI nor ICCID");
         }
-        return new Header(names, line, new CardTable(file));
+        return new Header(names, line, new CardTable(file, new Layout("", Map.of())));
     }
 }

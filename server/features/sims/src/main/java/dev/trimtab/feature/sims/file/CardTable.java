@@ -1,7 +1,6 @@
 package dev.trimtab.feature.sims.file;
 
 import dev.trimtab.api.table.Faults;
-import dev.trimtab.api.table.Header;
 import dev.trimtab.api.table.TableContent;
 import java.util.EnumMap;
 import java.util.List;
@@ -14,14 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A table whose rows are cards. */
-record CardTable(SimFile file) implements TableContent {
+record CardTable(SimFile file, Layout layout) implements TableContent {
     private static final Pattern ENCRYPTED = Pattern.compile("(e|enc|encrypted)(k|ki|opc?)|(k|ki|opc?)(enc|encrypted)");
 
     @Override
     public int score(List<String> names) {
-        Set<Field> fields = names.stream()
-                .limit(Header.COLUMNS_MAX)
-                .flatMap(cell -> Field.of(cell).stream())
+        Set<Field> fields = layout.meanings(names).stream()
+                .map(Layout.Column::field)
+                .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
         return Stream.of(Field.IMSI, Field.ICCID, Field.ID).anyMatch(fields::contains) ? fields.size() : 0;
     }
@@ -33,7 +32,7 @@ record CardTable(SimFile file) implements TableContent {
 
     @Override
     public String formats() {
-        return "Known are CSV and XLSX with such a header, batches with a line var_Out, srsRAN's user_db.csv, and subscribers of Open5GS as JSON";
+        return "If it has another heading, map that column to IMSI. Known are CSV and XLSX with such a header, batches with a line var_Out, srsRAN's user_db.csv, and subscribers of Open5GS as JSON";
     }
 
     /** Tells the file of the columns that are not stored. */
@@ -41,13 +40,15 @@ record CardTable(SimFile file) implements TableContent {
     public Columns columns(List<String> names, int line) {
         Map<Field, Integer> columns = new EnumMap<>(Field.class);
         Map<Integer, String> titles = new TreeMap<>();
+        List<Layout.Column> meanings = layout.header(names, line);
         for (int i = 0; i < names.size(); i++) {
             String name = names.get(i);
-            Field field = Field.of(name).orElse(null);
+            Field field = meanings.get(i).field();
             if (field == null) {
                 file.drop(name.isEmpty() ? "column " + (i + 1) : name);
             } else if (columns.put(field, i) != null) {
-                throw Faults.unreadable("line " + line + " has two columns for " + field.title());
+                throw Faults.unreadable(
+                        "line " + line + " has two columns for " + field.title() + "; map one of them to ignore");
             } else {
                 titles.put(i, field.title());
             }
@@ -64,6 +65,16 @@ record CardTable(SimFile file) implements TableContent {
             columns.forEach((field, column) -> written.put(field, cells.get(column)));
             file.add(number, written);
         });
+    }
+
+    @Override
+    public void sheets(List<String> names) {
+        layout.offerSheets(names);
+    }
+
+    @Override
+    public void unknownHeader(List<String> names) {
+        layout.offer(names);
     }
 
     @Override

@@ -17,7 +17,7 @@ record Cells(Consumer<String> notes) {
 
     private static final Pattern ID = Pattern.compile("(?=.{1,63}$)[a-z](-?[a-z0-9])*");
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
-    private static final Pattern ROUNDED = Pattern.compile("[0-9]([.,][0-9]+)?[eE]\\+[0-9]{1,2}");
+    private static final Pattern ROUNDED = Pattern.compile("[0-9]([.,][0-9]+)?[eE]\\+[0-9]{1,3}");
     private static final Pattern IMSI = Pattern.compile("[0-9]{14,15}");
     private static final Pattern ICCID = Pattern.compile("[0-9]{18,21}[0-9A-F]");
     private static final Pattern SQN = Pattern.compile("[0-9a-f]{1,12}");
@@ -25,6 +25,12 @@ record Cells(Consumer<String> notes) {
     private static final Pattern MSISDN = Pattern.compile("[0-9]{5,15}");
     private static final Pattern STATUS = Pattern.compile("in-stock|active|suspended|retired");
     private static final Pattern TRUTH = Pattern.compile("true|false");
+
+    /** What people and vendors put between the digits of a number or a key. */
+    private static final CharMatcher GROUPING = CharMatcher.anyOf("-:");
+
+    private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
+    private static final CharMatcher HEX_DIGIT = DIGIT.or(CharMatcher.inRange('a', 'f'));
 
     /** How people keep a spreadsheet from taking digits for a number. */
     private static final Pattern AS_TEXT = Pattern.compile("=\"(.*)\"|'(.*)");
@@ -43,27 +49,27 @@ record Cells(Consumer<String> notes) {
         }
         String code = code(cell);
         var check = new Check(code, fault);
+        String digits = GROUPING.removeFrom(code);
         return switch (field) {
             case NAME, DESCRIPTION -> Optional.of(NO_FORMULA.matcher(cell).replaceFirst(""));
             case ID ->
                 check.that(cell.strip(), ID, "at most 63 small letters, digits and single dashes, with a letter first");
             case IMSI ->
-                check.that(
-                        imsi(code),
+                check.digits(
+                        imsi(digits.replaceFirst("^imsi", "")),
                         IMSI,
+                        DIGIT,
                         "14 or 15 digits"
-                                + (code.length() == 13 ? "; a spreadsheet may have dropped zeros at its start" : ""));
-            case ICCID -> check.that(iccid(code.toUpperCase(Locale.ROOT)), ICCID, "19 to 22 digits");
-            case K, OPC, OP -> check.that(hex(code), KEY, "32 hexadecimal digits");
-            case AMF -> check.that(hex(code), AMF, "4 hexadecimal digits");
+                                + (digits.length() == 13 ? "; a spreadsheet may have dropped zeros at its start" : ""));
+            case ICCID -> check.digits(iccid(digits.toUpperCase(Locale.ROOT)), ICCID, DIGIT, "19 to 22 digits");
+            case K, OPC, OP -> check.digits(hex(digits), KEY, HEX_DIGIT, "32 hexadecimal digits");
+            case AMF -> check.digits(hex(digits), AMF, HEX_DIGIT, "4 hexadecimal digits");
             case SQN ->
-                check.that(hex(code), SQN, "at most 12 hexadecimal digits").map(sqn -> Strings.padStart(sqn, 12, '0'));
-            case MSISDN -> check.that(CharMatcher.is('+').trimLeadingFrom(code), MSISDN, "5 to 15 digits");
+                check.digits(hex(code), SQN, HEX_DIGIT, "at most 12 hexadecimal digits")
+                        .map(sqn -> Strings.padStart(sqn, 12, '0'));
+            case MSISDN -> check.digits(CharMatcher.is('+').trimLeadingFrom(digits), MSISDN, DIGIT, "5 to 15 digits");
             case STATUS ->
-                check.that(
-                        code.replace("instock", "in-stock"),
-                        STATUS,
-                        "one of the values in-stock, active, suspended and retired");
+                check.that(status(code), STATUS, "one of the values in-stock, active, suspended and retired");
             case ENABLE ->
                 check.that(code.replace("yes", "true").replace("no", "false"), TRUTH, "the value true or false");
         };
@@ -72,13 +78,29 @@ record Cells(Consumer<String> notes) {
     private record Check(String code, Consumer<String> fault) {
 
         Optional<String> that(String value, Pattern form, String rule) {
+            return checked(value, form, "must have " + rule);
+        }
+
+        Optional<String> digits(String value, Pattern form, CharMatcher digit, String rule) {
+            int wrong = digit.negate().indexIn(value);
+            return checked(
+                    value,
+                    form,
+                    (wrong < 0
+                                    ? "has " + value.length() + " characters"
+                                    : "has a wrong character at place " + (wrong + 1))
+                            + ", and must have " + rule);
+        }
+
+        private Optional<String> checked(String value, Pattern form, String cause) {
             if (form.matcher(value).matches()) {
                 return Optional.of(value);
             }
-            fault.accept(
-                    ROUNDED.matcher(code).matches()
-                            ? "was rounded by a spreadsheet; take the vendor's own file, or format the column as text"
-                            : "has " + value.length() + " characters, and must have " + rule);
+            if (ROUNDED.matcher(code).matches()) {
+                fault.accept("was rounded by a spreadsheet; take the vendor's own file, or format the column as text");
+            } else {
+                fault.accept(code.startsWith("#") ? "shows the error of a formula, or # for a narrow column" : cause);
+            }
             return Optional.empty();
         }
     }
@@ -88,6 +110,14 @@ record Cells(Consumer<String> notes) {
         Matcher marked = AS_TEXT.matcher(text);
         String plain = marked.matches() ? Objects.requireNonNullElse(marked.group(1), marked.group(2)) : text;
         return CharMatcher.whitespace().removeFrom(plain).toLowerCase(Locale.ROOT);
+    }
+
+    private String status(String code) {
+        if (code.equals("inactive")) {
+            notes.accept("Cards that are inactive in the file are suspended.");
+            return "suspended";
+        }
+        return code.replace("instock", "in-stock");
     }
 
     private static String hex(String code) {

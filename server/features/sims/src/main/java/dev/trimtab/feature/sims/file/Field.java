@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a file may say of a card. */
@@ -18,7 +19,7 @@ public enum Field {
     STATUS("status", "status"),
     MSISDN("MSISDN", "msisdn", "phonenumber"),
     K("K", "k", "ki", "key", "ki1", "authkey", "permanentkey", "subscriberkey", "keysk"),
-    OPC("OPc", "opc", "opckey", "keysopc"),
+    OPC("OPc", "opc", "authopc", "opckey", "keysopc"),
     OP("OP", "op", "keysop"),
     AMF("AMF", "amf", "keysamf"),
     SQN("SQN", "sqn", "firstsqn", "sequencenumber", "firstsequencenumber", "keysfirstsqn");
@@ -46,6 +47,10 @@ public enum Field {
 
     private static Optional<Field> named(String name) {
         return Stream.of(values()).filter(field -> field.headers.contains(name)).findFirst();
+    }
+
+    static String titles() {
+        return Stream.of(values()).map(Field::title).collect(Collectors.joining(", "));
     }
 
     static String simple(String header) {

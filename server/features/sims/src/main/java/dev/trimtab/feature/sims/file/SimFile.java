@@ -43,13 +43,14 @@ public final class SimFile {
      *
      * @throws FailureException with {@code Malformed} if it has none of the formats, no card or too many. Damaged rows are in {@link #faults}
      */
-    public static SimFile read(byte[] bytes) {
+    public static SimFile read(byte[] bytes, Layout layout) {
         var file = new SimFile();
         if (XlsxFile.is(bytes)) {
             file.format = "xlsx";
-            XlsxFile.read(bytes, new CardTable(file));
+            XlsxFile.read(bytes, layout.sheet(), new CardTable(file, layout));
         } else {
-            file.read(Texts.decode(bytes));
+            Faults.requireNoSheet(layout.sheet());
+            file.read(Texts.decode(bytes), layout);
         }
         if (file.cards.isEmpty() && file.faults.isEmpty()) {
             throw Faults.unreadable("the file has no cards");
@@ -57,19 +58,20 @@ public final class SimFile {
         return file;
     }
 
-    private void read(String text) {
-        if (Open5gsFile.is(text)) {
+    private void read(String text, Layout layout) {
+        boolean isTable = layout.hasMeanings();
+        if (!isTable && Open5gsFile.is(text)) {
             format = "open5gs";
             Open5gsFile.read(text, this);
-        } else if (BatchFile.is(text)) {
+        } else if (!isTable && BatchFile.is(text)) {
             format = "batch";
             BatchFile.read(text, this);
-        } else if (SrsranFile.is(text)) {
+        } else if (!isTable && SrsranFile.is(text)) {
             format = "srsran";
             SrsranFile.read(text, this);
         } else {
             format = "csv";
-            CsvFile.read(text, new CardTable(this));
+            CsvFile.read(text, new CardTable(this, layout));
         }
     }
 

@@ -13,11 +13,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
@@ -42,7 +46,7 @@ final class SimFileTest {
     }
 
     private static SimFile read(String text) {
-        return SimFile.read(filled(text).getBytes(UTF_8));
+        return read(filled(text).getBytes(UTF_8));
     }
 
     private static List<String> faults(SimFile file) {
@@ -83,8 +87,8 @@ final class SimFileTest {
                 text.getBytes(StandardCharsets.UTF_16LE),
                 text.getBytes(StandardCharsets.UTF_16BE),
                 text.getBytes(StandardCharsets.ISO_8859_1))) {
-            assertIsTheCard(SimFile.read(bytes));
-            assertThat(SimFile.read(bytes).dropped()).containsExactly("Gerät");
+            assertIsTheCard(read(bytes));
+            assertThat(read(bytes).dropped()).containsExactly("Gerät");
         }
     }
 
@@ -163,12 +167,11 @@ final class SimFileTest {
             sheet.value(4, 1, 8.900100000000001e18);
         }
 
-        SimFile file = SimFile.read(bytes.toByteArray());
+        SimFile file = read(bytes.toByteArray());
 
         assertThat(file.cards()).extracting(Card::values).containsExactly(CARD, Map.of(Field.IMSI, "208930100000001"));
         assertThat(faults(file)).singleElement().asString().startsWith("line 5: ICCID was rounded by a spreadsheet");
-        assertThatThrownBy(() -> SimFile.read(Arrays.copyOf(bytes.toByteArray(), 900)))
-                .hasMessageContaining("damaged XLSX");
+        assertThatThrownBy(() -> read(Arrays.copyOf(bytes.toByteArray(), 900))).hasMessageContaining("damaged XLSX");
     }
 
     @Test
@@ -186,11 +189,84 @@ final class SimFileTest {
             sheet.formula(2, 0, "A2+1");
         }
 
-        SimFile file = SimFile.read(bytes.toByteArray());
+        SimFile file = read(bytes.toByteArray());
 
         assertThat(file.cards()).extracting(Card::values).containsExactly(Map.of(Field.IMSI, IMSI));
         assertThat(file.notes()).contains("Hidden rows are read too.");
         assertThat(faults(file)).singleElement().asString().startsWith("line 3: IMSI is a formula without a result");
+    }
+
+    /** A workbook with a cover sheet, whose sheet Cards has these rows. */
+    private static byte[] workbook(String rows, boolean isStrict) throws IOException {
+        var plain = new ByteArrayOutputStream();
+        try (var workbook = new Workbook(plain, "test", "1.0")) {
+            workbook.newWorksheet("Cover").value(0, 0, "Order 7");
+            Worksheet sheet = workbook.newWorksheet("Cards");
+            sheet.value(0, 0, "IMSI");
+            sheet.value(0, 1, "Description");
+            sheet.style(0, 0).format("000000000000000").set();
+            sheet.style(0, 1).format("\"00101-\"0000000000").set();
+        }
+        var bytes = new ByteArrayOutputStream();
+        try (var in = ZipFile.builder().setByteArray(plain.toByteArray()).get();
+                var out = new ZipOutputStream(bytes)) {
+            for (var entry : Collections.list(in.getEntries())) {
+                String text = new String(in.getInputStream(entry).readAllBytes(), UTF_8);
+                text = entry.getName().endsWith("sheet2.xml")
+                        ? text.replace("</sheetData>", rows + "</sheetData>")
+                        : text;
+                out.putNextEntry(new ZipEntry(entry.getName()));
+                out.write((isStrict
+                                ? text.replace(
+                                        "schemas.openxmlformats.org/officeDocument/2006",
+                                        "purl.oclc.org/ooxml/officeDocument")
+                                : text)
+                        .getBytes(UTF_8));
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void workbookIsReadAsItShowsItself(boolean isStrict) throws IOException {
+        byte[] bytes = workbook("""
+                <row r="2"><c r="A2" s="1"><v>1010000000101</v></c><c r="B2" t="d"><v>2026-05-01</v></c></row>
+                <row r="3"><c r="A3" s="2"><v>102</v></c></row>
+                <row r="4"><c r="A4" t="str"><f>B4</f><v></v></c></row>
+                <row r="5"><c r="A5"><f>A3+1</f><v></v></c></row>""", isStrict);
+
+        SimFile file = read(bytes);
+
+        assertThat(file.cards())
+                .extracting(Card::values)
+                .containsExactly(
+                        Map.of(Field.IMSI, IMSI, Field.DESCRIPTION, "2026-05-01"),
+                        Map.of(Field.IMSI, "001010000000102"));
+        assertThat(faults(file)).singleElement().asString().startsWith("line 5: IMSI is a formula without a result");
+        assertThatThrownBy(() -> SimFile.read(bytes, new Layout("Cover", Map.of())))
+                .hasMessageContaining("rows of that sheet");
+        assertThatThrownBy(() -> SimFile.read(bytes, new Layout("Box", Map.of())))
+                .hasMessageContaining("it has [Cover, Cards]");
+    }
+
+    @Test
+    void exportOfMagmaHasKeysAndStatus() {
+        SimFile file = read("Name,IMSI,Auth Key,Auth OPC,Service,Data Plan\ncam,IMSI$IMSI,$K,$OPC,INACTIVE,default");
+
+        assertThat(file.cards())
+                .extracting(Card::values)
+                .containsExactly(Map.of(
+                        Field.NAME, "cam", Field.IMSI, IMSI, Field.K, K, Field.OPC, OPC, Field.STATUS, "suspended"));
+        assertThat(read("IMSI,Service\n$IMSI,data").dropped()).containsExactly("Service");
+    }
+
+    @Test
+    void causeIsTheTrueOne() {
+        assertThat(faults(read("ICCID\n8.98821100000047E+018\n89001O0000000001011\n8900-1000-0000-0001-011")))
+                .satisfiesExactly(
+                        fault -> assertThat(fault).contains("rounded by a spreadsheet"),
+                        fault -> assertThat(fault).contains("wrong character at place 6"));
     }
 
     @Test
@@ -217,7 +293,7 @@ final class SimFileTest {
                 .containsExactly(
                         "line 2: IMSI has 13 characters, and must have 14 or 15 digits; a spreadsheet may have dropped zeros at its start",
                         "line 2: ICCID was rounded by a spreadsheet; take the vendor's own file, or format the column as text",
-                        "line 4: K has 33 characters, and must have 32 hexadecimal digits",
+                        "line 4: K has a wrong character at place 33, and must have 32 hexadecimal digits",
                         "line 5: it has 2 values, and the header names 4",
                         "line 6: a quotation mark in or below this line is not closed, or stands inside a value");
         assertThat(faults(read("Quantity: 2\nvar_Out: IMSI/KI\n$IMSI $K\n")))
@@ -276,5 +352,9 @@ final class SimFileTest {
         } catch (FailureException e) {
             return e.failure().message();
         }
+    }
+
+    private static SimFile read(byte[] bytes) {
+        return SimFile.read(bytes, new Layout("", Map.of()));
     }
 }

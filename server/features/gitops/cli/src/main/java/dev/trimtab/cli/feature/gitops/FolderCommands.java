@@ -2,6 +2,7 @@ package dev.trimtab.cli.feature.gitops;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.common.OutputOptions;
@@ -111,6 +112,7 @@ final class FolderCommands {
                             .addAll(command.printer().wouldChange(ApiChangeDto.of(answer)))
                             .addAll(GitText.places(plan))
                             .toList());
+            ChangeOutput.warn(command.terminal(), answer);
             return exitCode.get() && plan.changed() ? ExitCode.DIFFERENT : ExitCode.OK;
         });
     }

@@ -36,6 +36,9 @@ final class SimsImportCommand {
                 "--op-file FILE",
                 "a file with the operator's code OP, for cards that come without OPc; - for standard input",
                 Path.class);
+        var sheet = verb.optionOf("--sheet NAME", "the sheet of a workbook", String.class);
+        var columns = verb.repeatedOption(
+                "--column HEADING=FIELD", "what a column means, such as Subscriber=IMSI, Secret=K or Status=ignore");
         var options = verb.options(new ChangeOptions());
         var output = verb.options(new ChangeOutput(terminal, answer -> ImportText.lines(answer, options.dryRun())));
         verb.runs(api -> {
@@ -44,6 +47,8 @@ final class SimsImportCommand {
                     .query("devices", devices.get())
                     .query("group", group.get().orElse(null))
                     .query("status", status.get().orElse(null))
+                    .query("sheet", sheet.get().orElse(null))
+                    .filter("columns", String.join(",", columns.get()))
                     .longerBy(Duration.ofMinutes(5));
             if (op.get().isPresent()) {
                 call = call.header("Trimtab-Sim-Op", op(terminal, op.get().get(), file.get()));

@@ -1,0 +1,91 @@
+package dev.trimtab.core.transaction;
+
+import dev.trimtab.core.admission.AdmissionChain;
+import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source.Trait;
+import dev.trimtab.core.candidate.Candidate;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Notices;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Finds the warnings of an uncommitted change and the values that it leaves without effect, as one principal may read them. Source: ADR 127. */
+record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffects effects, Authorizer authorizer) {
+
+    private record Change(TargetSnapshot before, TargetSnapshot after) {}
+
+    boolean arePossible(Set<TargetId> changed) {
+        EffectSource backends = effects.source();
+        return changed.contains(TargetId.SYSTEM)
+                || (backends != null && changed.stream().anyMatch(backends::mayHaveNotices));
+    }
+
+    /** Of a dry run. */
+    Notices of(Command command, Notices rendered, Map<TargetId, Candidate.Part> parts) {
+        List<Change> changes = parts.values().stream()
+                .filter(part -> part.migrated().isEmpty())
+                .map(part -> new Change(part.before(), part.after()))
+                .toList();
+        return of(command.principal(), rendered, changes, command.is(Trait.UNDO_AT_BACKENDS));
+    }
+
+    /** Of a preview. One that is not valid has only the renderer's. */
+    Notices of(Principal principal, Preview preview) {
+        List<Change> changes = new ArrayList<>();
+        preview.targets()
+                .forEach((target, after) -> targets.findLoaded(target)
+                        .ifPresent(
+                                before -> after.ifPresent(next -> changes.add(new Change(before.snapshot(), next)))));
+        return of(principal, preview.notices(), preview.broken().isEmpty() ? changes : List.of(), false);
+    }
+
+    /** @param rendered the renderer's notices, which come first */
+    private Notices of(Principal principal, Notices rendered, List<Change> changes, boolean isUndo) {
+        List<String> warnings = new ArrayList<>(rendered.warnings());
+        List<Notices.Ineffective> ineffective = new ArrayList<>();
+        EffectSource backends = effects.source();
+        for (Change change : changes.stream()
+                .sorted(Comparator.comparing(one -> one.before().target()))
+                .toList()) {
+            TargetId target = change.before().target();
+            if (target.equals(TargetId.SYSTEM)) {
+                warnings.addAll(ofSettings(principal, change));
+            } else if (backends != null
+                    && backends.mayHaveNotices(target)
+                    && change.before().model().equals(change.after().model())
+                    && authorizer.decide(principal, Action.READ, target).allowsAnything()) {
+                Notices told = backends.notices(change.before(), change.after(), isUndo);
+                warnings.addAll(told.warnings());
+                Predicate<Path> mayRead = effects.readable(principal, target);
+                told.ineffective().stream()
+                        .filter(one -> mayRead.test(one.path()))
+                        .forEach(ineffective::add);
+            }
+        }
+        return new Notices(
+                warnings.stream().distinct().toList(),
+                rendered.transfers(),
+                ineffective.stream().distinct().toList());
+    }
+
+    private List<String> ofSettings(Principal principal, Change change) {
+        Map<Path, String> known = admission.warnings(change.before().root());
+        Predicate<Path> mayRead = effects.readable(principal, TargetId.SYSTEM);
+        return admission.warnings(change.after().root()).entrySet().stream()
+                .filter(warning ->
+                        !warning.getValue().equals(known.get(warning.getKey())) && mayRead.test(warning.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+}
