@@ -486,6 +486,40 @@ it('sends alarms to a webhook and by mail, and allows their hosts', async () => 
   assert.deepEqual(alarms.route.find(({ name }) => name === 'night').mail.to, ['b@example.org']);
 });
 
+it('generates the secret of a webhook, and tests the route before the commit', async test => {
+  const requests = [];
+  const hook = createServer((from, to) => {
+    requests.push(from.headers);
+    to.writeHead(from.url === '/in' ? 204 : 404).end();
+  }).listen(0, '127.0.0.1');
+  test.after(() => hook.close());
+  await once(hook, 'listening');
+  const address = `http://127.0.0.1:${hook.address().port}`;
+  const page = await portal.signedIn('targets/system/guide?path=/system/alarms/route');
+  await begin(page, 'Name of the route', 'tickets');
+  await field(page, 'Receiver').selectOption('slack');
+  await field(page, 'URL of the incoming webhook').fill(`${address}/gone`);
+  await press(page, 'Send a test');
+  await page.getByText('answers 404').waitFor();
+
+  await field(page, 'Receiver').selectOption('webhook');
+  await field(page, 'Address of the webhook').fill(`${address}/in`);
+  await press(page, 'Send a test');
+  await page.getByText('The webhook has taken the test.').waitFor();
+  assert.equal(requests.at(-1)['webhook-signature'], undefined);
+
+  await field(page, 'Credentials').fill('tickets');
+  await page.getByRole('option', { name: 'New credentials' }).click();
+  assert.match(await page.getByLabel('Content of secret').inputValue(), /^whsec_.{44}$/);
+  await portal.picture(page, 'generated secret');
+  await press(page, 'Add and choose');
+  await page.getByText('The webhook has taken the test.').waitFor({ state: 'hidden' });
+  await press(page, 'Send a test');
+  await page.getByText('The webhook has taken the test.').waitFor();
+  assert.match(requests.at(-1)['webhook-signature'], /^v1,/);
+  await look(portal, page, 'route guide');
+});
+
 it('begins a workflow with a valid definition', async () => {
   const page = await portal.signedIn('workflows');
   await follow(page, 'Add workflow');

@@ -1,12 +1,15 @@
-// The first page with lists that a server seldom has all at once, and every page without a server. Real alarms are in operate.test.mjs.
+// The first page with broken backends, with lists that a server seldom has all at once, and every page without a server.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer, request } from 'node:http';
 import { afterEach, before, describe, it } from 'node:test';
 import { look } from './accessibility.mjs';
+import { Backend } from './backend.mjs';
 import { Portal } from './server.mjs';
 
 const NOW = new Date().toISOString();
 const NONE = { critical: 0, major: 0, minor: 0, warning: 0, indeterminate: 0, closed: 0, shelved: 0 };
-const EMPTY = { checked: NOW, fresh: true, unchecked: [], counts: NONE, total: 0, alarms: [] };
+const EMPTY = { checked: NOW, fresh: true, unchecked: [], counts: NONE, total: 0, alarms: [], well: true };
 let portal;
 
 before(async () => (portal = await Portal.start()), { timeout: 180_000 });
@@ -51,7 +54,81 @@ async function first(answers) {
   return page;
 }
 
+/** Passes requests on, until it is told to answer 503. */
+async function gatewayTo(address) {
+  const gateway = { isBroken: false };
+  gateway.server = createServer((from, to) => {
+    if (gateway.isBroken) return to.writeHead(503).end();
+    const onward = request(new URL(from.url, address), { method: from.method, headers: from.headers }, answer =>
+      answer.pipe(to.writeHead(answer.statusCode, answer.headers)),
+    );
+    from.pipe(onward.on('error', () => to.destroy()));
+  }).listen(0, '127.0.0.1');
+  await once(gateway.server, 'listening');
+  return Object.assign(gateway, { host: `127.0.0.1:${gateway.server.address().port}` });
+}
+
+/** Adds a target, and removes it after the test. */
+async function add(test, target, configuration) {
+  await portal.request('POST', '/api/v1/targets', target);
+  test.after(() => portal.request('DELETE', `/api/v1/targets/${target.name}`));
+  if (configuration) await portal.request('PUT', `/api/v1/targets/${target.name}/data`, configuration, 'application/yang-data+json');
+}
+
 describe('the first page', () => {
+  it('names a broken core, manager and device in its first line, with the clusters beneath their manager', async test => {
+    const [core, clusters, device] = await Promise.all([Backend.core(), Backend.clusters(), Backend.device()]);
+    const gateway = await gatewayTo(core.at);
+    test.after(() => Promise.all([core.stop(), clusters.stop(), device.stop(), gateway.server.close()]));
+    const { hosts, configuration } = JSON.parse(clusters.at);
+    const site = {
+      'site-id': 'hall',
+      'imsi-definition': { mcc: '001', mnc: '01', enterprise: 0, format: 'CCCNNSSSSSSSSSS' },
+      'connectivity-service': { 'core-5g': { endpoint: `http://${gateway.host}${new URL(core.at).pathname}` } },
+      'ip-domain': [{ 'ip-domain-id': 'd1', dnn: 'internet', subnet: '10.250.0.0/16' }],
+      'device-group': [{ 'device-group-id': 'g1', 'ip-domain': 'd1', 'traffic-class': 'plain', mbr: { uplink: '1000000', downlink: '1000000' } }],
+      'small-cell': [{ 'small-cell-id': 'c1', address: '127.0.0.1', tac: '1' }],
+      upf: [{ 'upf-id': 'u1', address: '127.0.0.1', port: 22405 }],
+      slice: [{ 'slice-id': 's1', sst: '1', sd: '010203', upf: 'u1', 'default-behavior': 'ALLOW-ALL', 'device-group': [{ 'device-group': 'g1' }] }],
+    };
+    const driven = (adapter, host) => ({ connection: { adapter }, 'adapter-access': { host } });
+    await add(test, { name: 'mill', model: 'aether', version: '2.1.0', ...driven('sd-core', [gateway.host]) }, {
+      'onf-traffic-class:traffic-class': [{ 'traffic-class-id': 'plain', qci: 9, arp: 9 }],
+      'onf-site:site': [site],
+    });
+    await add(test, { name: 'shops', model: 'lifecycle', version: '1.0.0', ...driven('lifecycle', hosts) }, configuration);
+    await add(test, { name: 'gate', model: 'zoo', version: '1.0.0', connection: { address: '127.0.0.1', port: Number(device.at), tls: false } });
+    const page = await portal.signedIn('targets');
+    for (const name of ['mill', 'shops']) await page.getByRole('row', { name }).getByText('in effect').waitFor();
+    await page.getByRole('link', { name: 'Trimtab, start' }).click();
+
+    gateway.isBroken = true;
+    await Promise.all([clusters.stop(), device.stop()]);
+
+    const causes = [`${gateway.host}.* of mill is unavailable`, 'The fleet manager simulated of shops is unavailable', 'of gate cannot be reached'];
+    await heading(page, new RegExp(`^(?!.*The cluster)${causes.map(cause => `(?=.*${cause})`).join('')}`));
+    await page.getByText('10 alarms beneath it').waitFor();
+    await page.getByText(/of mill is unavailable: .*503/).first().waitFor();
+    await look(portal, page, 'three causes');
+  });
+
+  it('groups similar alarms by a label', async test => {
+    for (let i = 0; i < 7; i++) {
+      const label = [{ name: 'region', value: i ? 'north' : 'south' }];
+      await add(test, { name: `pen-${i}`, model: 'zoo', version: '1.0.0', label, connection: { address: '127.0.0.1', port: 1, tls: false } });
+    }
+    const page = await portal.signedIn('', { colorScheme: 'light' }); // in a context of its own, which forgets the label
+    await heading(page, /\d × Backend unreachable \(model zoo\)/);
+
+    await page.getByLabel('Group by label').fill('region');
+    await page.keyboard.press('Enter');
+
+    await heading(page, /of pen-0 cannot be reached.*6 × Backend unreachable \(region north\)/);
+    await page.getByText('Each of the 6').click();
+    await page.getByText('pen-6', { exact: true }).first().waitFor();
+    await look(portal, page, 'similar alarms');
+  });
+
   it('has the alarms, what waits for the reader, and the rollouts under way', async () => {
     const beneath = [
       alarm('device-disconnected', 'minor', '/site[site-id=berlin]/device[device-id=camera-1]', 'The device is not connected.'),
@@ -93,7 +170,7 @@ describe('the first page', () => {
       },
     });
 
-    await heading(page, '2 alarms, and 2 things wait for you');
+    await heading(page, /^2 alarms, and 2 things wait for you ?: The probe of the site has been silent for 5 minutes · <img src=x> has 3/);
     await page.getByText('<img src=x> has 3 addresses left.').waitFor();
     await page.getByText('12 alarms beneath it').click();
     await page.getByText('acme / Site berlin / Device camera-1').waitFor();

@@ -1,4 +1,4 @@
-import { computed, DestroyRef, inject, Injectable } from '@angular/core';
+import { computed, DestroyRef, inject, Injectable, signal } from '@angular/core';
 import { Approval } from '../api/approvals';
 import { Http, Query } from '../api/http';
 import { PendingCommit } from '../api/pending-commits';
@@ -6,13 +6,14 @@ import { Poll } from '../api/poll';
 import { Session } from '../api/session';
 import { url } from '../api/url';
 import { Instance } from '../api/workflows';
-import { AlarmList } from '../model/alarms';
+import { AlarmList, USUAL_LABEL } from '../model/alarms';
 import { EXTENSIONS } from '../ui/extension';
 import { ofQuestion, WaitingItem } from '../ui/waiting-item';
 
 const ALARMS_MAX = 200;
 const RUNNING_MAX = 1000;
 const PATIENCE = 8000;
+const LABEL_KEY = 'trimtab-alarms-group-by';
 
 /** What waits for this person. */
 export interface Waiting {
@@ -28,6 +29,9 @@ export class Attention {
   private readonly extensions = inject(EXTENSIONS);
   /** Other pages need only the counts, and not as soon. */
   private isShown = false;
+
+  /** The label by which similar alarms are grouped. The browser remembers it. */
+  readonly label = signal(localStorage.getItem(LABEL_KEY) ?? USUAL_LABEL);
 
   /** Null if the server keeps none. */
   readonly alarms = new Poll(
@@ -56,11 +60,20 @@ export class Attention {
     void this.waiting.now();
   }
 
-  list(shelved: boolean, signal: AbortSignal, selector = ''): Promise<AlarmList> {
+  groupBy(label: string): void {
+    localStorage.setItem(LABEL_KEY, label);
+    this.label.set(label);
+    void this.alarms.now();
+  }
+
+  /** @param group the id of the only group whose alarms are wanted */
+  list(shelved: boolean, signal: AbortSignal, selector = '', group?: string): Promise<AlarmList> {
     return this.get(url('/api/v1/alarms'), signal, {
       limit: this.isShown ? ALARMS_MAX : 1,
       shelved: shelved || undefined,
       selector: selector || undefined,
+      'group-by': this.label(),
+      group,
     });
   }
 

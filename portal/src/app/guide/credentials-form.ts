@@ -12,7 +12,15 @@ export function entryOfCredentials({ description, files }: Draft): Record<string
   return { ...(description ? { description } : {}), files: Object.fromEntries(files.map(file => [file.name, file.text])) };
 }
 
-const ONE_LINE = ['password', 'token', 'secret', 'webhook-secret'];
+/** The file with the key that signs a webhook's events. */
+const SIGNING_KEY = 'secret';
+
+/** What a new file begins with: a random key in the form of Standard Webhooks, or nothing. */
+export function firstText(file: string): string {
+  return file === SIGNING_KEY ? `whsec_${btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32))))}` : '';
+}
+
+const ONE_LINE = ['password', 'token', SIGNING_KEY, 'previous-secret', 'client-secret', 'webhook-secret'];
 const BYTES_MAX = 1 << 20;
 
 /** All files of one set of credentials, typed or chosen. */
@@ -75,6 +83,11 @@ export class CredentialsForm {
     },
     { submission: { action: async () => this.done.emit(this.draft()) } },
   );
+
+  /** A generated text is shown, since the other side needs it too. */
+  protected isGenerated(text: string): boolean {
+    return !!text && this.first().files.some(file => file.text === text);
+  }
 
   protected isMasked(name: string): boolean {
     return ONE_LINE.includes(name);

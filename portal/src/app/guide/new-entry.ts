@@ -17,7 +17,7 @@ import { Wish } from '../form/entry-dialog';
 import { NodeDocument } from '../form/node-document';
 import { NodeForm } from '../form/node-form';
 import { OWN_FIELD_PREFIX } from '../form/surroundings';
-import { CredentialsForm, Draft, entryOfCredentials } from './credentials-form';
+import { CredentialsForm, Draft, entryOfCredentials, firstText } from './credentials-form';
 
 /** Lets somebody make the entry that a picker lacks. Answers with the value for the picker, or with nothing if they give up. */
 export function askForEntry(injector: Injector, data: Wish): Promise<string | undefined> {
@@ -86,7 +86,7 @@ export class NewEntry {
   protected readonly credentials: Draft = {
     name: this.wish.text,
     description: '',
-    files: (this.source.files ?? []).map(name => ({ name, text: '' })),
+    files: (this.source.files ?? []).map(name => ({ name, text: firstText(name) })),
   };
 
   constructor() {

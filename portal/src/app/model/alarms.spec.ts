@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { placesOfActions } from './actions';
-import { Alarm, AlarmList, Knowledge, verdict, whereOf } from './alarms';
+import { Alarm, AlarmList, causesOf, Knowledge, verdict, whereOf } from './alarms';
 
 const NONE = { critical: 0, major: 0, minor: 0, warning: 0, indeterminate: 0, closed: 0, shelved: 0 };
-const EMPTY: AlarmList = { checked: '', fresh: true, unchecked: [], counts: NONE, total: 0, alarms: [] };
+const EMPTY: AlarmList = { checked: '', fresh: true, unchecked: [], counts: NONE, total: 0, alarms: [], well: true };
 const WELL: Knowledge = { isConnected: true, alarms: EMPTY, waiting: 0, hasFailed: false };
 
 it('says that all is well only if the list is empty and fresh', () => {
@@ -15,7 +15,8 @@ it('says that all is well only if the list is empty and fresh', () => {
     [{ waiting: undefined }, 'Checking'],
     [{ hasFailed: true }, 'Not everything could be checked'],
     [{ alarms: { ...EMPTY, fresh: false } }, 'Not everything could be checked'],
-    [{ alarms: { ...EMPTY, total: 1, counts: { ...NONE, closed: 1 } } }, 'No open alarms'],
+    [{ alarms: { ...EMPTY, well: false, total: 1, counts: { ...NONE, closed: 1 } } }, 'No open alarms'],
+    [{ alarms: { ...EMPTY, well: false, backendsNotInSync: 2 } }, '2 backends are not in sync'],
     [{ alarms: { ...EMPTY, total: 1, counts: { ...NONE, warning: 1 } } }, 'One alarm'],
     [{ alarms: { ...EMPTY, total: 3, counts: { ...NONE, major: 2, minor: 1 } }, waiting: 1 }, '3 alarms, and one thing waits for you'],
     [{ waiting: 2 }, '2 things wait for you'],
@@ -23,6 +24,18 @@ it('says that all is well only if the list is empty and fresh', () => {
 
   assert.deepEqual(verdict(WELL), { text: 'All is well', isWell: true });
   for (const [change, text] of others) assert.deepEqual(verdict({ ...WELL, ...change }), { text, isWell: false });
+});
+
+it('names the worst causes, and counts the others', () => {
+  const alarm = (severity: string, text: string) => ({ severity, text, operatorState: 'none' }) as Alarm;
+  const alarms = [alarm('critical', 'The site is lost. Two parts are down'), alarm('minor', 'http://core:5000 is unavailable: 503')];
+  const group = { id: '', type: 'backend-unreachable', value: 'north', severity: 'major', count: 500, text: '' } as const;
+
+  assert.equal(
+    causesOf({ ...EMPTY, total: 2, alarms, groups: [group] }, 'region'),
+    'The site is lost · 500 × Backend unreachable (region north) · http://core:5000 is unavailable',
+  );
+  assert.match(causesOf({ ...EMPTY, total: 7, alarms: Array<Alarm>(7).fill(alarms[0]) }, 'region'), /lost · and 2 more$/);
 });
 
 it('names the resource of an alarm as people do', () => {

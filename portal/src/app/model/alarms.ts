@@ -4,7 +4,13 @@ import { named } from './objects';
 import { parsePath } from './path';
 
 export type { Alarm, AlarmList };
+export type SimilarAlarms = NonNullable<AlarmList['groups']>[number];
 type Severity = Alarm['severity'];
+
+/** The label by which alarms are grouped until somebody chooses another. */
+export const USUAL_LABEL = 'trimtab/model';
+const CAUSES_MAX = 5;
+const CAUSE_LENGTH_MAX = 120;
 
 /** The worst first. */
 export const SEVERITIES: Severity[] = ['critical', 'major', 'minor', 'warning', 'indeterminate'];
@@ -31,6 +37,29 @@ export function whereOf({ resource, target }: Alarm): string {
   return (target === 'system' ? '' : above) + name + (leaf ? `, ${leaf}` : '');
 }
 
+/** Such as "500 × Backend unreachable (region north)". */
+export function titleOf({ count, type, value }: SimilarAlarms, by: string): string {
+  const name = by.replace('trimtab/', '');
+  return `${count} × ${label(type)} (${value ? `${name} ${value}` : `no ${name}`})`;
+}
+
+/** The open alarms and the groups. */
+export function worstFirst(list?: AlarmList | null): (Alarm | SimilarAlarms)[] {
+  const open = list?.alarms.filter(one => one.operatorState !== 'closed') ?? [];
+  return [...open, ...(list?.groups ?? [])].sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
+}
+
+/** The worst of those in a few words each. What is beneath an alarm is left out. */
+export function causesOf(list: AlarmList, by: string): string {
+  const names = worstFirst(list).map(one => ('count' in one ? titleOf(one, by) : shortened(one.text.split(/: |\.(?: |$)/)[0])));
+  const more = (list.groups?.length ?? 0) + list.total - list.counts['closed'] - CAUSES_MAX;
+  return [...names.slice(0, CAUSES_MAX), ...(more > 0 ? [`and ${more} more`] : [])].join(' · ');
+}
+
+function shortened(text: string): string {
+  return text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX)}…` : text;
+}
+
 /** What is known when the first page is drawn. */
 export interface Knowledge {
   isConnected: boolean;
@@ -42,7 +71,7 @@ export interface Knowledge {
   hasFailed: boolean;
 }
 
-/** The heading of the first page. All is well only if everything was checked a moment ago, and nothing was found. */
+/** The heading of the first page. All is well only if the server says so, and nothing waits. */
 export function verdict({ isConnected, alarms, waiting, hasFailed }: Knowledge): { text: string; isWell: boolean } {
   const not = (text: string) => ({ text, isWell: false });
   if (!isConnected) return not('The state is not known');
@@ -53,5 +82,7 @@ export function verdict({ isConnected, alarms, waiting, hasFailed }: Knowledge):
   if (hasFailed || alarms?.fresh === false) return not('Not everything could be checked');
   if (alarms === undefined || waiting === undefined) return not('Checking');
   if (!alarms) return not('Nothing waits for you');
-  return alarms.total || alarms.counts['closed'] ? not('No open alarms') : { text: 'All is well', isWell: true };
+  if (alarms.well) return { text: 'All is well', isWell: true };
+  const behind = alarms.backendsNotInSync;
+  return not(behind ? `${behind === 1 ? 'One backend is' : `${behind} backends are`} not in sync` : 'No open alarms');
 }

@@ -11,7 +11,8 @@ export const FEATURE: Extension = {
       rank: 50,
       name: 'Alarm routes',
       ...setting('/system/alarms/route'),
-      words: 'notifications mail webhook alertmanager',
+      words: 'notifications mail webhook alertmanager slack teams pagerduty',
     },
   ],
+  cards: [{ slot: 'field', at: '/system/alarms/route/min-severity', load: () => import('./route-test').then(m => m.RouteTest) }],
 };

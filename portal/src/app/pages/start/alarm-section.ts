@@ -2,10 +2,11 @@ import { Component, computed, inject, resource, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Attention } from '../../frame/attention';
 import { Connection } from '../../api/connection';
-import { SEVERITIES } from '../../model/alarms';
+import { openCount, SEVERITIES, USUAL_LABEL, worstFirst } from '../../model/alarms';
 import { latest } from '../../ui/latest';
 import { ProblemNote } from '../../ui/problem-note';
 import { SelectorBox } from '../../ui/selector-box';
+import { AlarmGroup } from './alarm-group';
 import { AlarmRow } from './alarm-row';
 
 const FEW = 5;
@@ -13,7 +14,7 @@ const FEW = 5;
 /** The alarms that stand, the worst first; those that are closed or shelved are folded away. */
 @Component({
   selector: 'tt-alarm-section',
-  imports: [AlarmRow, ProblemNote, RouterLink, SelectorBox],
+  imports: [AlarmGroup, AlarmRow, ProblemNote, RouterLink, SelectorBox],
   templateUrl: './alarm-section.html',
   styles: `
     :host {
@@ -21,6 +22,18 @@ const FEW = 5;
       grid-template-columns: minmax(0, 1fr);
       gap: 10px;
       margin-top: 12px;
+    }
+    .filters {
+      display: grid;
+      grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
+      gap: 10px 24px;
+    }
+    .filters label {
+      display: flex;
+      align-items: center;
+      gap: 10px;
+      color: var(--soft);
+      white-space: nowrap;
     }
     ul.card {
       padding-block: 0;
@@ -59,8 +72,12 @@ export class AlarmSection {
   });
   private readonly lastSelected = latest(this.selected, this.selector);
   protected readonly list = computed(() => (this.selector() ? this.lastSelected() : this.attention.alarms.value()));
-  protected readonly offersSelector = computed(() => !!this.selector() || (this.attention.alarms.value()?.total ?? 0) > FEW);
-  protected readonly open = computed(() => this.list()?.alarms.filter(one => one.operatorState !== 'closed') ?? []);
+  protected readonly offersSelector = computed(() => {
+    const all = this.attention.alarms.value();
+    return !!this.selector() || (!!all && Math.max(all.total, openCount(all)) > FEW);
+  });
+  protected readonly usualLabel = USUAL_LABEL;
+  protected readonly rows = computed(() => worstFirst(this.list()));
   protected readonly closed = computed(() => this.list()?.alarms.filter(one => one.operatorState === 'closed') ?? []);
   protected readonly counts = computed(() =>
     SEVERITIES.filter(severity => this.list()?.counts[severity])

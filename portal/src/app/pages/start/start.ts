@@ -8,7 +8,7 @@ import { Schemas } from '../../api/schemas';
 import { Session } from '../../api/session';
 import { Target, Targets } from '../../api/targets';
 import { Transaction, Transactions } from '../../api/transactions';
-import { openCount, verdict } from '../../model/alarms';
+import { causesOf, openCount, verdict } from '../../model/alarms';
 import { nameOf } from '../../model/objects';
 import { Ago } from '../../ui/ago';
 import { Cards } from '../../ui/cards';
@@ -56,6 +56,10 @@ export class StartPage {
       waiting: waitingCount() === undefined ? undefined : waitingCount()! + own,
       hasFailed: !!(alarms.failure() ?? waiting.failure()),
     });
+  });
+  protected readonly causes = computed(() => {
+    const alarms = this.attention.alarms.value();
+    return alarms && this.connection.state() === 'connected' ? causesOf(alarms, this.attention.label()) : '';
   });
   protected readonly isWell = computed(() => this.verdict().isWell);
   protected readonly isQuiet = computed(() => {

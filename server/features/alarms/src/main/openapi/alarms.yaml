@@ -15,6 +15,8 @@ paths:
         - {$ref: '#/components/parameters/selector'}
         - {name: offset, in: query, description: How many to skip; for the next page., schema: {type: integer, minimum: 0, default: 0}}
         - {name: shelved, in: query, description: The shelved ones instead of the others., schema: {type: boolean, default: false}}
+        - {name: group-by, in: query, description: 'A label, such as `region` or `trimtab/model`. More than 5 open alarms of one type and one value of it are then listed in `groups`, and not in `alarms`. An alarm with others beneath it is in no group.', schema: {type: string, maxLength: 63}}
+        - {name: group, in: query, description: 'With `group-by`: only the alarms of the group with this id.', schema: {type: string}}
         - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 0, maximum: 1000, default: 200}}
       responses:
         <<: *read-one
@@ -33,6 +35,22 @@ paths:
                   counts: {type: object, additionalProperties: {type: integer}, description: 'Alarms at the top by severity, and the `closed` and `shelved` ones.'}
                   total: {type: integer, description: How many there are without the limit.}
                   alarms: {type: array, items: {$ref: '#/components/schemas/Alarm'}}
+                  well: {type: boolean, description: 'Whether the list is fresh, has no alarm but shelved ones, and `backendsNotInSync` is 0.'}
+                  backendsNotInSync: {type: integer, description: The backends of these targets that are neither in sync nor unverifiable by design.}
+                  groups:
+                    type: array
+                    description: With `group-by`; the worst first, and no more than `limit`.
+                    items:
+                      title: SimilarAlarms
+                      type: object
+                      required: [id, type, value, severity, count, text]
+                      properties:
+                        id: {type: string}
+                        type: {type: string}
+                        value: {type: string, description: Of the label; empty for targets without it.}
+                        severity: {type: string, enum: [indeterminate, warning, minor, major, critical], description: The worst.}
+                        count: {type: integer}
+                        text: {type: string, description: Of the worst alarm.}
   /api/v1/alarms/{id}:
     get:
       operationId: getAlarm
@@ -48,6 +66,29 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Alarm'}
+  /api/v1/alarm-routes/{name}/test:
+    post:
+      operationId: testAlarmRoute
+      x-right: administers
+      tags: [alarms]
+      summary: Send a test through a route that is not committed yet
+      description: For administrators. Uncommitted changes of system count, and the caller must be able to commit them alone.
+      parameters:
+        - {name: name, in: path, required: true, description: The route., schema: {type: string}}
+        - {$ref: '#/components/parameters/change-set'}
+      requestBody: *tried-out
+      responses:
+        <<: *tried-out-responses
+        '200':
+          description: The receiver has taken it. Otherwise the answer is 409, with the cause.
+          content:
+            application/json:
+              schema:
+                title: RouteTest
+                type: object
+                required: [result]
+                properties:
+                  result: {type: string}
   /api/v1/compliance-rules:
     get:
       operationId: listComplianceRules

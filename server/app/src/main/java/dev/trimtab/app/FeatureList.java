@@ -67,6 +67,7 @@ public final class FeatureList {
                 p -> new AlarmsFeature(
                         p.kernel(),
                         p.base().logins(),
+                        p.changeSets(),
                         p.changeRequests(),
                         p.workflows(),
                         p.base().backends(),

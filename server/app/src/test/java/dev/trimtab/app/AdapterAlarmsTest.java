@@ -93,6 +93,9 @@ class AdapterAlarmsTest {
 
             health.alarms(ACME, CORE, List.of());
             awaitAlarms.accept(List.of());
+            health.leftBehind(ACME, CORE, List.of("slice 'old'"));
+            awaitAlarms.accept(
+                    List.of("warning http://core.example of acme has objects of Trimtab that the configuration lacks"));
         }
     }
 }

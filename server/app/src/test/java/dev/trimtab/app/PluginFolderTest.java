@@ -78,6 +78,8 @@ class PluginFolderTest {
 
         Files.write(jar, Arrays.copyOf(bytes, half));
         await().untilAsserted(() -> assertThat(refused()).contains("lamp.jar"));
+        await().untilAsserted(() -> assertThat(server.get("/api/v1/alarms").findValuesAsText("type"))
+                .contains("plugin-failing"));
         assertThat(server.get(LAMP).get("status").asInt()).isEqualTo(404);
         Files.write(jar, Arrays.copyOfRange(bytes, half, bytes.length), StandardOpenOption.APPEND);
 

@@ -6,7 +6,7 @@ public final class BackendUnavailableException extends BackendException {
 
     private boolean isUnfinished;
 
-    /** The system answered that it cannot do it now. */
+    /** The system answered that it cannot do it now. If it keeps doing so, it counts as unreachable. */
     public BackendUnavailableException(String reason) {
         super(reason, null);
     }

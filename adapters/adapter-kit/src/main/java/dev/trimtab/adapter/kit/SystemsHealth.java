@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
@@ -30,6 +31,9 @@ public final class SystemsHealth {
     private static final int LEFT_BEHIND_MAX = 100;
     private static final int ALARMS_MAX = 100;
 
+    /** A system that has failed for this long is unreachable, whatever it answers. */
+    private static final Duration FAILING_MAX = Duration.ofSeconds(10);
+
     private final Clock clock;
     private final Consumer<TargetId> onChange;
     private final Optional<String> unverifiable;
@@ -42,12 +46,14 @@ public final class SystemsHealth {
      *
      * @param reason empty for a system in sync
      * @param refusal what the system said to the last change, if it refused that; counts until it accepts one
+     * @param failingSince the first of the failures in a row; null after any other outcome
      */
     private record Health(
             SystemStatus status,
             String reason,
             Instant since,
-            @Nullable BackendRefusedException refusal) {}
+            @Nullable BackendRefusedException refusal,
+            @Nullable Instant failingSince) {}
 
     /**
      * Knows of no system yet.
@@ -230,17 +236,40 @@ public final class SystemsHealth {
     private Health health(
             @Nullable Health before, @Nullable BackendException failure, @Nullable BackendRefusedException refusal) {
         SystemStatus accepted = unverifiable.isPresent() ? SystemStatus.NOT_VERIFIED : SystemStatus.IN_SYNC;
-        return failure == null
-                ? health(before, accepted, unverifiable.orElse(""), refusal)
-                : health(before, SystemStatus.after(failure), failure.reason(), refusal);
+        if (failure == null) {
+            return health(before, accepted, unverifiable.orElse(""), refusal, null);
+        }
+        if (!(failure instanceof BackendUnavailableException unavailable) || unavailable.isUnfinished()) {
+            return health(before, SystemStatus.after(failure), failure.reason(), refusal, null);
+        }
+        Instant now = clock.instant();
+        Instant first = before == null || before.failingSince == null ? now : before.failingSince;
+        boolean lasts =
+                !now.isBefore(first.plus(FAILING_MAX)) || (before != null && before.status == SystemStatus.UNREACHABLE);
+        return health(
+                before,
+                lasts ? SystemStatus.UNREACHABLE : SystemStatus.after(failure),
+                failure.reason(),
+                refusal,
+                first);
+    }
+
+    /** Without an outcome of a request, so a row of failures goes on. */
+    private Health health(
+            @Nullable Health before, SystemStatus status, String reason, @Nullable BackendRefusedException refusal) {
+        return health(before, status, reason, refusal, before == null ? null : before.failingSince);
     }
 
     private Health health(
-            @Nullable Health before, SystemStatus status, String reason, @Nullable BackendRefusedException refusal) {
+            @Nullable Health before,
+            SystemStatus status,
+            String reason,
+            @Nullable BackendRefusedException refusal,
+            @Nullable Instant failingSince) {
         Instant since = before != null && before.status == status
                 ? before.since
                 : clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        return new Health(status, shortened(reason), since, refusal);
+        return new Health(status, shortened(reason), since, refusal, failingSince);
     }
 
     /** @param news gets what was known of the system, null for nothing, and gives what is known now */

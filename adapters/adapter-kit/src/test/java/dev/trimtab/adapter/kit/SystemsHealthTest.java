@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -47,5 +52,26 @@ class SystemsHealthTest {
         health.leftBehind(ACME, LYON, List.of());
         assertThat(health.systems(ACME).at("/system/0").has("left-behind")).isFalse();
         assertThat(told).hasSize(3);
+    }
+
+    @Test
+    void aSystemThatKeepsFailingIsUnreachableUntilItSucceeds() {
+        var now = new AtomicReference<>(Instant.EPOCH);
+        var health = new SystemsHealth(((InstantSource) now::get).withZone(ZoneOffset.UTC), _ -> {});
+        Function<BackendException, String> tenSecondsAfter = failure -> {
+            health.changed(ACME, LYON, failure);
+            now.set(now.get().plusSeconds(10));
+            health.pending(ACME, LYON);
+            health.checked(ACME, LYON, failure);
+            return health.systems(ACME).at("/system/0/status").textValue();
+        };
+
+        assertThat(tenSecondsAfter.apply(BackendUnavailableException.unfinished("it starts")))
+                .isEqualTo("waiting");
+        assertThat(tenSecondsAfter.apply(new BackendUnavailableException("answered 503")))
+                .isEqualTo("unreachable");
+        health.checked(ACME, LYON, null);
+        health.checked(ACME, LYON, new BackendUnavailableException("answered 503"));
+        assertThat(health.systems(ACME).at("/system/0/status").textValue()).isEqualTo("waiting");
     }
 }

@@ -100,7 +100,8 @@ final class ClusterState {
     }
 
     /** Why the cluster is not in sync with a plan; null if it is. */
-    @Nullable BackendException failure(ClusterPlan plan) {
+    @Nullable
+    BackendException failure(ClusterPlan plan) {
         BackendException problem = observation.problem();
         if (problem != null) {
             return problem;
@@ -112,9 +113,12 @@ final class ClusterState {
         ReleaseStatus status = status(worst);
         String reason = "the release '" + worst.name() + "' is " + status.health()
                 + (status.message().isEmpty() ? "" : ": " + message(worst));
-        return status.health() == Health.FAILED
-                ? new BackendRefusedException(reason)
-                : new BackendUnavailableException(reason);
+        if (status.health() == Health.FAILED) {
+            return new BackendRefusedException(reason);
+        }
+        return observation.releases().getOrDefault(worst, status).isRetried()
+                ? new BackendUnavailableException(reason)
+                : BackendUnavailableException.unfinished(reason);
     }
 
     private @Nullable ReleaseSpec worst(List<ReleaseSpec> releases) {

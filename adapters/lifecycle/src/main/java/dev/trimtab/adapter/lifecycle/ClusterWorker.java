@@ -67,7 +67,7 @@ final class ClusterWorker {
         plan = next;
         polls = 0;
         if (next == null) {
-            host.report(name, null, new BackendUnavailableException("its releases are being removed"));
+            host.report(name, null, BackendUnavailableException.unfinished("its releases are being removed"));
         } else {
             host.report(name, state.toJson(next), state.failure(next));
         }
@@ -148,7 +148,10 @@ final class ClusterWorker {
                 .waiting()
                 .filter(_ -> seen.problem() == null)
                 .map(reason -> new Observation(
-                        seen.connection(), seen.observed(), new BackendUnavailableException(reason), seen.releases()))
+                        seen.connection(),
+                        seen.observed(),
+                        BackendUnavailableException.unfinished(reason),
+                        seen.releases()))
                 .orElse(seen);
     }
 
@@ -167,7 +170,7 @@ final class ClusterWorker {
             problem = e;
         }
         if (problem == null && !ledger.ids().isEmpty() && !settings.forgotten().contains(name)) {
-            throw new BackendUnavailableException(ledger.waiting().orElse("its releases are being removed"));
+            throw BackendUnavailableException.unfinished(ledger.waiting().orElse("its releases are being removed"));
         }
         if (problem != null && !settings.forgotten().contains(name)) {
             throw new BackendUnavailableException("its releases are not yet removed through " + former.place() + ": "

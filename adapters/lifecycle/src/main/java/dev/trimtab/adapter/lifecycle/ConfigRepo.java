@@ -106,7 +106,8 @@ final class ConfigRepo {
                 submit(new TreeMap<>(Map.of(cluster, releases)), Optional.empty());
             }
         }
-        return Optional.of(failure == null ? new BackendUnavailableException("the commit is not pushed yet") : failure);
+        return Optional.of(
+                failure == null ? BackendUnavailableException.unfinished("the commit is not pushed yet") : failure);
     }
 
     /** Answers whether that was the last cluster. The repository's loop then ends. */

@@ -112,6 +112,11 @@ final class FleetManager {
                 throw known;
             }
             return call.run(client());
+        } catch (BackendException e) {
+            if (silence == null) {
+                loop.wake(); // the manager may be the cause, and should be known as that before its next poll
+            }
+            throw e;
         } finally {
             passes.release();
         }

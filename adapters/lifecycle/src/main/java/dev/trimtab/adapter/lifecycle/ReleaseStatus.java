@@ -2,6 +2,7 @@ package dev.trimtab.adapter.lifecycle;
 
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,21 +11,23 @@ import org.jspecify.annotations.Nullable;
  * @param runningVersion of the chart; empty if none is known
  * @param message empty if it is ready
  * @param replicas that its workload is scaled to; null if that is not known
+ * @param isRetried whether its last write has failed, and is tried again
  */
 record ReleaseStatus(
         Health health,
         String runningVersion,
         String message,
-        @Nullable Integer replicas) {
+        @Nullable Integer replicas,
+        boolean isRetried) {
     static final ReleaseStatus UNREADABLE = new ReleaseStatus(
             Health.UNKNOWN, "", "committed; without credentials, the cluster's status cannot be read");
 
     ReleaseStatus(Health health, String runningVersion, String message) {
-        this(health, runningVersion, message, null);
+        this(health, runningVersion, message, null, false);
     }
 
     ReleaseStatus withReplicas(@Nullable Integer count) {
-        return new ReleaseStatus(health, runningVersion, message, count);
+        return new ReleaseStatus(health, runningVersion, message, count, isRetried);
     }
 
     /** Whether the cluster has installed the spec. */
@@ -37,6 +40,8 @@ record ReleaseStatus(
         return new ReleaseStatus(
                 failure instanceof BackendRefusedException ? Health.FAILED : Health.PROGRESSING,
                 runningVersion,
-                failure.reason());
+                failure.reason(),
+                null,
+                failure instanceof BackendUnavailableException);
     }
 }

@@ -10,6 +10,8 @@ import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The credentials of a server: its folders, and those in the store. A folder wins, and the files of the two are never mixed. Thread-safe. */
 public final class ServerCredentials implements CredentialSource {
@@ -30,10 +32,15 @@ public final class ServerCredentials implements CredentialSource {
 
     /** As they are in this configuration of {@code system}, which need not be committed. */
     public Credentials named(String name, TargetView system) {
+        return named(name, system.snapshot().root());
+    }
+
+    /** The same for the root of such a configuration; null for an empty one. */
+    public Credentials named(String name, @Nullable NormalizedNode system) {
         if (Credentials.hasFolder(folders, name)) {
             return Credentials.in(folders.resolve(name));
         }
-        return CredentialList.of(system)
+        return new CredentialList(targets.require(TargetId.SYSTEM).model(), system)
                 .text(name)
                 .map(text -> Credentials.of(name, CredentialList.files(text)))
                 .orElseThrow(() -> new CredentialsException("the server's folder of credentials has no folder '" + name

@@ -1,11 +1,11 @@
 package dev.trimtab.api.platform;
 
 import dev.trimtab.access.audit.AuditLog;
+import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.identity.Identities;
 import dev.trimtab.access.oidc.SignIns;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.cluster.status.ClusterStatus;
-import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
@@ -42,7 +42,7 @@ public record Infrastructure(
         Backups backups,
         Identities identities,
         Optional<SignIns> signIns,
-        CredentialSource logins,
+        ServerCredentials logins,
         Library library,
         RequestMemory memory,
         Supervisor supervisor,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.access.audit.AuditLog;
 import dev.trimtab.access.audit.AuditSettings;
+import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.identity.Account;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identities;
@@ -20,7 +21,6 @@ import dev.trimtab.api.rest.http.HttpSettings;
 import dev.trimtab.api.rest.http.Proxies;
 import dev.trimtab.api.rest.http.RestSettings;
 import dev.trimtab.cluster.status.ClusterStatus;
-import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Origin;
@@ -183,7 +183,7 @@ public final class RestFixture implements AutoCloseable {
                                 List.of(() -> out -> out.add("file", new byte[1000]))),
                         identities,
                         Optional.empty(),
-                        CredentialSource.NONE,
+                        new ServerCredentials(folder.resolve("credentials"), targets),
                         library,
                         memory,
                         supervisor,

@@ -2,6 +2,7 @@ package dev.trimtab.api.sequence;
 
 import dev.trimtab.access.audit.AuditLog;
 import dev.trimtab.access.audit.AuditSettings;
+import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.access.identity.Identities;
 import dev.trimtab.access.identity.Tokens;
 import dev.trimtab.access.policy.PolicyAuthorizer;
@@ -11,7 +12,6 @@ import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.cluster.status.ClusterStatus;
-import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.commit.TransactionSettings;
 import dev.trimtab.core.feed.ChangeFeed;
@@ -114,7 +114,7 @@ public final class Leader implements AutoCloseable {
                                 audit,
                                 clock),
                         Optional.empty(),
-                        CredentialSource.NONE,
+                        new ServerCredentials(java.nio.file.Path.of("no-credentials"), targets),
                         library,
                         new RequestMemory(160 << 20, _ -> true),
                         supervisor,
@@ -161,6 +161,9 @@ public final class Leader implements AutoCloseable {
             public void raise(Finding finding) {
                 found.add(finding);
             }
+
+            @Override
+            public void explain(AlarmId cause, AlarmId effects) {}
 
             @Override
             public void keep(Predicate<AlarmId> unknown) {}

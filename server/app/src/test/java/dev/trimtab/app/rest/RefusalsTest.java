@@ -156,6 +156,7 @@ final class RefusalsTest {
         "POST,   /api/v1/targets/acme/conditions?path=/,           200, 404",
         "POST,   /api/v1/targets/acme/tried-value?path=/traffic-class[traffic-class-id=video]/qci, 200, 404",
         "POST,   /api/v1/targets/acme/connection-test,             403, 403",
+        "POST,   /api/v1/alarm-routes/noc/test,                    403, 403",
         "POST,   /api/v1/netconf/host-key,                         403, 403",
         "POST,   /api/v1/netconf/model,                            403, 403",
         "POST,   /api/v1/dials/absent/preview,                     403, 403",

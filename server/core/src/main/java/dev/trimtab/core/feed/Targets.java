@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -249,7 +249,7 @@ public final class Targets {
     public void show(
             TargetId target, String backend, LoadedModel model, @Nullable DataTreeSnapshot state, Instant time) {
         reports.compute(target, (_, before) -> {
-            Map<String, Report> all = before == null ? new TreeMap<>() : before;
+            Map<String, Report> all = before == null ? new ConcurrentSkipListMap<>() : before;
             if (state != null) {
                 all.put(
                         backend,
@@ -274,6 +274,11 @@ public final class Targets {
     /** Whether something is shown of a target now, by a backend or by dials. */
     public boolean isReported(TargetId target) {
         return reports.containsKey(target);
+    }
+
+    /** Whether this backend's state is shown now. */
+    public boolean isReported(TargetId target, String backend) {
+        return reports.getOrDefault(target, Map.of()).containsKey(backend);
     }
 
     /** The reported state of one backend. */

@@ -273,7 +273,7 @@ public final class DriftWatch implements Controller {
             context.report().unverified(StateReport.CANNOT_BE_READ + e.getMessage());
             return interval;
         } catch (BackendUnavailableException e) {
-            context.report().unverified("the backend could not be compared: " + e.getMessage());
+            context.report().unverified(StateReport.NOT_COMPARED + e.getMessage());
             return retryPause(++failures);
         }
     }

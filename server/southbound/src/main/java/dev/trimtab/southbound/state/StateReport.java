@@ -30,6 +30,9 @@ public final class StateReport {
     /** Begins the error of a device of which some nodes cannot be read. */
     public static final String NOT_SHOWN = "the device does not show, or the server cannot read: ";
 
+    /** Begins the error of a backend that has failed to answer a comparison. */
+    public static final String NOT_COMPARED = "the backend could not be compared: ";
+
     private static final int ERROR_MAX = 1024;
     private static final int LISTED_MAX = 5;
     private static final Duration SETTLING = Duration.ofSeconds(30);
@@ -47,6 +50,9 @@ public final class StateReport {
     private String sync = "pending";
 
     private String progress = "";
+
+    /** Whether the last request that has ended has failed. A retry, or a new connection, is no evidence that the backend works again. */
+    private boolean isFailing;
 
     private List<SystemHealth> systems = List.of();
     private List<String> setAside = List.of();
@@ -113,7 +119,7 @@ public final class StateReport {
     }
 
     public synchronized void pending() {
-        put(sync("pending"));
+        put(sync(isFailing ? "unreachable" : "pending"));
     }
 
     /**
@@ -122,6 +128,7 @@ public final class StateReport {
      * @param isThreatened whether a Set that got no answer may still overwrite something of it
      */
     public synchronized void applied(Revision revision, boolean isThreatened) {
+        isFailing = false;
         awaitsLateSet = isThreatened;
         List<Edit> edits = new ArrayList<>();
         edits.add(doubt());
@@ -228,10 +235,12 @@ public final class StateReport {
 
     /** The backend gets nothing after a restore. */
     public synchronized void held(String reason) {
+        isFailing = false;
         put(sync("held"), error(reason));
     }
 
     public synchronized void refused(String reason) {
+        isFailing = false;
         put(sync("refused"), error(reason), contact());
     }
 
@@ -248,6 +257,7 @@ public final class StateReport {
 
     /** The backend is still at work on a change. */
     public synchronized void unfinished(String howFar) {
+        isFailing = false;
         put(sync("pending"), error(howFar), contact());
         progress = howFar;
     }
@@ -258,6 +268,7 @@ public final class StateReport {
     }
 
     public synchronized void unreachable(String reason) {
+        isFailing = true;
         put(sync("unreachable"), error(reason));
     }
 

@@ -126,7 +126,7 @@ final class ManagedSystem implements AutoCloseable {
             return wanted.isEmpty()
                     ? null
                     : client.notReady(address, wanted)
-                            .map(reason -> new BackendUnavailableException("accepted, not ready yet: " + reason))
+                            .map(reason -> BackendUnavailableException.unfinished("accepted, not ready yet: " + reason))
                             .orElse(null);
         } catch (BackendException e) {
             return e;

@@ -6,6 +6,13 @@ import java.util.function.Predicate;
 public interface Findings {
     void raise(Finding finding);
 
+    /**
+     * Puts alarms beneath a cause while both are raised, whichever sources raise them.
+     *
+     * @param effects stands for the alarms of its type at and below its resource; for those with any qualifier if it has none
+     */
+    void explain(AlarmId cause, AlarmId effects);
+
     /** Leaves alarms as they are, because their state could not be read. What was not read is not absent. */
     void keep(Predicate<AlarmId> unknown);
 

@@ -85,16 +85,7 @@ record AlarmActions(Supplier<AlarmList> list, Routes routes, Authorizer authoriz
     }
 
     private JsonNode test(ActionCall call) {
-        try {
-            return Json.object()
-                    .put(
-                            "result",
-                            routes.test(
-                                    call.path().elements().getLast().keys().getOrDefault("name", ""),
-                                    call.principal()));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new Failure.Unavailable("the receiver", Duration.ofSeconds(1)).asException();
-        }
+        String route = call.path().elements().getLast().keys().getOrDefault("name", "");
+        return Json.object().put("result", routes.test(route, call.principal()));
     }
 }

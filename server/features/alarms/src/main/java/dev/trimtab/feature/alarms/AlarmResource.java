@@ -2,20 +2,26 @@ package dev.trimtab.feature.alarms;
 
 import dev.trimtab.access.policy.AlarmRights;
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.Query;
 import dev.trimtab.api.rest.node.ModelRequest;
 import dev.trimtab.api.rest.node.NodeUrls;
 import dev.trimtab.contract.alarms.AlarmDto;
 import dev.trimtab.contract.alarms.AlarmsDto;
+import dev.trimtab.contract.alarms.SimilarAlarmsDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.core.target.TargetLabels;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
 import dev.trimtab.feature.alarms.list.AlarmList;
+import dev.trimtab.feature.alarms.list.Grouping;
 import dev.trimtab.feature.alarms.list.Sources;
+import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,14 +32,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@code /api/v1/alarms}: the raised alarms as people read them, the worst first and grouped by their causes. */
-record AlarmResource(Kernel kernel, AlarmList list, Sources sources, Function<String, String> advice) {
+record AlarmResource(
+        Kernel kernel, AlarmList list, Sources sources, BackendAlarms backends, Function<String, String> advice) {
     private static final int LISTED_MAX = 1000;
     private static final int BENEATH_MAX = 50;
     private static final int ID_LENGTH = 10;
+
+    /** So many similar alarms are still listed one by one. */
+    private static final int UNGROUPED_MAX = 5;
 
     AlarmsDto list(Call<?> call) {
         Query query = call.query();
@@ -46,13 +57,11 @@ record AlarmResource(Kernel kernel, AlarmList list, Sources sources, Function<St
                 .orElse(null);
         var rights = new AlarmRights(kernel.authorizer(), call.principal());
         List<String> unchecked = sources.unchecked();
+        Predicate<TargetId> isAsked =
+                one -> (target == null || target.isEmpty() || one.value().equals(target))
+                        && (selected == null || selected.contains(one));
         List<AlarmGroup> groups = AlarmGroup.of(list.all().stream()
-                .filter(alarm -> alarm.isRaised()
-                        && (target == null
-                                || target.isEmpty()
-                                || alarm.id().target().value().equals(target)))
-                .filter(alarm ->
-                        selected == null || selected.contains(alarm.id().target()))
+                .filter(alarm -> alarm.isRaised() && isAsked.test(alarm.id().target()))
                 .filter(alarm -> rights.mayRead(alarm.id().resource()))
                 .toList());
         boolean shelved = query.truth("shelved", false);
@@ -60,13 +69,64 @@ record AlarmResource(Kernel kernel, AlarmList list, Sources sources, Function<St
                 .filter(group -> (group.top().shelving() != null) == shelved)
                 .sorted(Comparator.comparing(group -> group.top().isClosed()))
                 .toList();
-        List<AlarmDto> listed = wanted.stream()
+        Map<Grouping.Key, List<AlarmGroup>> similar = similar(wanted, query);
+        String opened = query.text("group");
+        Set<AlarmId> grouped = similar.entrySet().stream()
+                .filter(one -> opened == null || one.getKey().id().equals(opened))
+                .flatMap(one -> one.getValue().stream())
+                .map(one -> one.top().id())
+                .collect(Collectors.toSet());
+        List<AlarmGroup> single = wanted.stream()
+                .filter(one -> grouped.contains(one.top().id()) == (opened != null))
+                .toList();
+        long limit = query.number("limit", 0, LISTED_MAX, 200);
+        List<AlarmDto> listed = single.stream()
                 .skip(query.number("offset", 0, Integer.MAX_VALUE, 0))
-                .limit(query.number("limit", 0, LISTED_MAX, 200))
+                .limit(limit)
                 .map(group -> dto(group, rights))
                 .toList();
+        int notInSync = (int) backends.notInSync().stream()
+                .filter(isAsked)
+                .filter(one -> rights.mayRead(Resource.of(one)))
+                .count();
         Instant checked = kernel.clock().instant().truncatedTo(ChronoUnit.SECONDS);
-        return new AlarmsDto(checked, unchecked.isEmpty(), unchecked, counts(groups), wanted.size(), listed);
+        return new AlarmsDto(checked, unchecked.isEmpty(), unchecked, counts(groups), single.size(), listed)
+                .withWell(unchecked.isEmpty()
+                        && notInSync == 0
+                        && groups.stream().allMatch(one -> one.top().shelving() != null))
+                .withBackendsNotInSync(notInSync)
+                .withGroups(similar.entrySet().stream()
+                        .limit(limit)
+                        .map(one -> dto(one.getKey(), one.getValue()))
+                        .toList());
+    }
+
+    /** The groups that the query asks for, the worst first. */
+    private Map<Grouping.Key, List<AlarmGroup>> similar(List<AlarmGroup> alarms, Query query) {
+        String label = query.text("group-by");
+        if (label == null && query.text("group") == null) {
+            return Map.of();
+        }
+        if (label == null || !label.matches(Grouping.LABEL)) {
+            throw Json.malformed("group-by must be the name of a label, such as region or trimtab/model");
+        }
+        var labels = new TargetLabels(kernel.targets().require(TargetId.SYSTEM).snapshot());
+        Map<Grouping.Key, List<AlarmGroup>> all = alarms.stream()
+                .filter(one -> one.top().needsSomebody() && one.beneath().isEmpty())
+                .collect(Collectors.groupingBy(
+                        one -> new Grouping.Key(
+                                one.top().id().type(),
+                                labels.of(one.top().id().target()).getOrDefault(label, "")),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        all.values().removeIf(some -> some.size() <= UNGROUPED_MAX);
+        return all;
+    }
+
+    private static SimilarAlarmsDto dto(Grouping.Key key, List<AlarmGroup> alarms) {
+        Alarm worst = alarms.getFirst().top();
+        return new SimilarAlarmsDto(
+                key.id(), key.type(), key.value(), worst.severity().word(), alarms.size(), worst.text());
     }
 
     /** One by its id, without those beneath it. */

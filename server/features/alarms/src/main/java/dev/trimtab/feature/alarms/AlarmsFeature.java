@@ -1,11 +1,11 @@
 package dev.trimtab.feature.alarms;
 
 import com.google.common.base.Suppliers;
+import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.cluster.status.ClusterStatus;
-import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.contract.alarms.AlarmsApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
@@ -41,6 +41,7 @@ import dev.trimtab.instruments.metrics.Samples;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
+import dev.trimtab.reviews.changeset.ChangeSets;
 import dev.trimtab.southbound.Backends;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.util.ArrayList;
@@ -57,8 +58,11 @@ public final class AlarmsFeature implements Feature {
     private final Kernel kernel;
     private final Supplier<List<AlarmSource>> sources;
     private final SystemSection<AlarmSettings> section;
+    private final BackendAlarms backendAlarms;
     private final ProbeAlarms probes;
     private final Routes routes;
+    private final ServerCredentials logins;
+    private final RouteTrial trial;
     private final Violations violations;
     private final List<AlarmSource> own;
     /** Made when all features have named their sources. */
@@ -80,7 +84,8 @@ public final class AlarmsFeature implements Feature {
      */
     public AlarmsFeature(
             Kernel kernel,
-            CredentialSource logins,
+            ServerCredentials logins,
+            ChangeSets changeSets,
             ChangeRequests changeRequests,
             Workflows workflows,
             Backends backends,
@@ -97,9 +102,12 @@ public final class AlarmsFeature implements Feature {
         probes = new ProbeAlarms(targets, network, access, kernel.clock());
         routes = new Routes(
                 kernel, logins, changeRequests, workflows, () -> configured().routes());
+        this.logins = logins;
+        trial = new RouteTrial(kernel, changeSets, logins, routes);
+        backendAlarms = new BackendAlarms(targets, kernel.clock());
         violations = new Violations(kernel.store());
         own = List.of(
-                new BackendAlarms(targets, kernel.clock(), kernel.clock().instant()),
+                backendAlarms,
                 new EffectAlarms(targets, backends),
                 new ServerAlarms(kernel, supervisor, workflows, disk),
                 new NodeAlarms(cluster, kernel.clock()),
@@ -152,6 +160,7 @@ public final class AlarmsFeature implements Feature {
                 section,
                 kernel.models(),
                 kernel.authorizer(),
+                logins,
                 () -> Sources.types(sources.get()).keySet()));
     }
 
@@ -166,9 +175,10 @@ public final class AlarmsFeature implements Feature {
     @Override
     public void routes(RestApi api) {
         Running now = running.get();
-        var resource = new AlarmResource(kernel, now.list(), now.sources(), now::advice);
+        var resource = new AlarmResource(kernel, now.list(), now.sources(), backendAlarms, now::advice);
         api.routes().answer(AlarmsApi.LIST_ALARMS, resource::list);
         api.routes().answer(AlarmsApi.GET_ALARM, resource::get);
+        api.routes().answer(AlarmsApi.TEST_ALARM_ROUTE, trial::post);
         var compliance = new ComplianceResource(kernel, () -> configured().compliance(), violations);
         api.routes().answer(AlarmsApi.LIST_COMPLIANCE_RULES, compliance::list);
         api.routes().handle(AlarmsApi.LIST_VIOLATIONS, compliance::report);
@@ -184,6 +194,8 @@ public final class AlarmsFeature implements Feature {
         Running now = running.get();
         samples.gauge("alarms_fresh", "1 if every source of alarms has been checked lately")
                 .add(now.sources().unchecked().isEmpty() ? 1 : 0);
+        samples.gauge("backends_not_in_sync", "Backends that are neither in sync nor unverifiable by design")
+                .add(backendAlarms.notInSync().size());
         Samples.Family alarms = samples.gauge(
                 "alarms",
                 "Raised alarms that are not closed, shelved or beneath another one",

@@ -2,6 +2,8 @@ package dev.trimtab.feature.alarms;
 
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
+import dev.trimtab.access.credentials.ServerCredentials;
+import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.RulePaths;
 import dev.trimtab.core.admission.Verdict;
@@ -47,7 +49,11 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * removed since, and an undo or a recovery must still bring the entry back. {@link SettingsAlarms} tells of those.
  */
 record SettingsCheck(
-        SystemSection<AlarmSettings> section, Models models, Authorizer authorizer, Supplier<Set<String>> types)
+        SystemSection<AlarmSettings> section,
+        Models models,
+        Authorizer authorizer,
+        ServerCredentials credentials,
+        Supplier<Set<String>> types)
         implements AdmissionCheck {
     @Override
     public Check place() {
@@ -94,6 +100,12 @@ record SettingsCheck(
                 refuse.accept(route.path(), String.valueOf(e.getMessage()));
             }
         }
+        for (Route route : isByClient(write) ? after.routes().routes() : List.<Route>of()) {
+            route.problem(credentialsIn(write.systemAfter()))
+                    .filter(_ -> !before.routes().routes().contains(route)
+                            || route.problem(credentialsIn(write.system())).isEmpty())
+                    .ifPresent(problem -> refuse.accept(route.path(), problem));
+        }
         Map<Path, Selection> known = before.selections();
         after.selections().forEach((entry, selection) -> {
             if (!selection.equals(known.get(entry))) {
@@ -117,6 +129,10 @@ record SettingsCheck(
         return isByClient(write) && all.stream().allMatch(Optional::isPresent)
                 ? all.stream().flatMap(Optional::stream)
                 : Stream.empty();
+    }
+
+    private CredentialSource credentialsIn(@Nullable NormalizedNode system) {
+        return name -> credentials.named(name, system);
     }
 
     private static boolean isByClient(Write write) {

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.cluster.status.ClusterStatus;
+import dev.trimtab.cluster.status.Role;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -15,9 +17,11 @@ import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
+import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
+import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -39,6 +43,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,6 +104,7 @@ class AlarmsApiTest {
         return p -> new AlarmsFeature(
                 p.kernel(),
                 p.base().logins(),
+                p.changeSets(),
                 p.changeRequests(),
                 p.workflows(),
                 p.base().backends(),
@@ -278,6 +284,9 @@ class AlarmsApiTest {
             shelf/a | {'description': 'all'} | Name resources
             route/a | {'alertmanager': {'url': 'http://127.0.0.1:1'}} | 127.0.0.1:1 is not allowed
             route/a | {'alertmanager': {'url': 'http://127.0.0.1:1', 'credentials': 'a'}} | only sent over HTTPS
+            route/a | {'slack': {'url': 'http://127.0.0.1:1/services/a'}} | 127.0.0.1:1 is not allowed
+            route/a | {'pagerduty': {'routing-key': 'short'}} | does not fit the type
+            route/a | {'webhook': {'url': 'http://127.0.0.1:1', 'header': ['X-Key']}} | Name the credentials
             route/a | {'mail': {'server': '127.0.0.1', 'from': 'a@example.org, b', 'to': ['b@example.org']}} | an address alone
             """)
     void settingsThatCannotWorkAreRefused(String entry, String body, String cause) {
@@ -344,7 +353,9 @@ class AlarmsApiTest {
         targets.report(acme, List.of(new Edit.Put(leaf, "\"101\"", null)), Instant.now());
         await().untilAsserted(() -> assertThat(raised.get()).contains("drops", "seen"));
 
-        targets.show(acme, "", targets.require(acme).model(), null, Instant.now());
+        // Dials go on reporting.
+        var model = targets.require(acme).model();
+        targets.show(acme, "dials", model, model.newOperationalTree().takeSnapshot(), Instant.now());
 
         await().untilAsserted(() -> assertThat(raised.get()).contains("drops").doesNotContain("seen"));
         rest.delete(connection);
@@ -424,29 +435,14 @@ class AlarmsApiTest {
                         Instant.now());
         String doubt = "{'connection': 'connected', 'sync': 'not-verified', ";
         List<Finding> raised = new ArrayList<>();
-        var findings = new Findings() {
-            @Override
-            public void raise(Finding finding) {
-                raised.add(finding);
-            }
-
-            @Override
-            public void keep(Predicate<AlarmId> unknown) {}
-
-            @Override
-            public void keepBriefly(Predicate<AlarmId> unknown) {}
-
-            @Override
-            public boolean isRaised(AlarmId id) {
-                return false;
-            }
-        };
-        var source = new BackendAlarms(rest.platform.kernel().targets(), InstantSource.system(), Instant.MIN);
+        var findings = new Found(raised);
+        var source = new BackendAlarms(rest.platform.kernel().targets(), InstantSource.system());
 
         report.accept("acme", doubt + "'system': [{'name': 'ws://cell.example', 'status': 'not-verified'}]}");
         report.accept("probe", doubt + "'last-error': '" + StateReport.CANNOT_BE_READ + "UNIMPLEMENTED'}");
         source.check(findings);
         assertThat(raised).isEmpty();
+        assertThat(source.notInSync()).isEmpty();
 
         report.accept("probe", doubt + "'last-error': 'the backend could not be compared'}");
         report.accept("acme", "{'connection': 'connected', 'sync': 'pending', 'applied-revision': '3'}");
@@ -454,5 +450,108 @@ class AlarmsApiTest {
         assertThat(raised)
                 .extracting(finding -> finding.id().type())
                 .containsExactly("backend-behind", "backend-not-verified");
+        assertThat(source.notInSync()).hasSize(2);
+        await().untilAsserted(() ->
+                assertThat(rest.get(ALARMS).text()).contains("\"well\":false", "\"backendsNotInSync\":2"));
+        assertThat(as("stranger", "GET", ALARMS, "")
+                        .json()
+                        .path("backendsNotInSync")
+                        .asInt())
+                .isZero();
+
+        raised.clear();
+        report.accept("probe", doubt + "'last-error': '" + StateReport.NOT_COMPARED + "it hangs'}");
+        source.check(findings);
+        assertThat(raised).extracting(Finding::text).contains("The backend of probe keeps failing: it hangs");
+    }
+
+    /** Shows findings at once, whatever their delays. */
+    private record Found(List<Finding> all) implements Findings {
+        @Override
+        public void raise(Finding finding) {
+            all.add(finding);
+        }
+
+        @Override
+        public void explain(AlarmId cause, AlarmId effects) {}
+
+        @Override
+        public void keep(Predicate<AlarmId> unknown) {}
+
+        @Override
+        public void keepBriefly(Predicate<AlarmId> unknown) {}
+
+        @Override
+        public boolean isRaised(AlarmId id) {
+            return false;
+        }
+    }
+
+    private static List<String> foundBy(AlarmSource source) throws InterruptedException {
+        var found = new Found(new ArrayList<>());
+        source.check(found);
+        return found.all().stream()
+                .map(one -> one.id().type() + " " + one.text())
+                .toList();
+    }
+
+    @Test
+    void aNodeThatIsNotReady() throws InterruptedException {
+        var node = new ClusterStatus.Node(
+                "n2",
+                "",
+                Role.FOLLOWER,
+                false,
+                1,
+                1,
+                "",
+                1,
+                "it catches up",
+                List.of(),
+                List.of("its clock differs"),
+                List.of());
+        var status = new ClusterStatus("c", "n1", 1, 2, 0, List.of(node), List.of());
+
+        assertThat(foundBy(new NodeAlarms(() -> status, InstantSource.system())))
+                .containsExactly(
+                        "node-warning The node n2 is not ready: it catches up",
+                        "node-warning The node n2: its clock differs");
+    }
+
+    @Test
+    void backgroundWorkThatKeepsFailing() {
+        var source = new ServerAlarms(rest.platform.kernel(), rest.supervisor, rest.platform.workflows(), () -> disk);
+        try (var _ = rest.supervisor.start(Periodic.onLeader("sweeping", Duration.ofMillis(1), () -> {
+            throw new IllegalStateException("no broom");
+        }))) {
+            await().untilAsserted(() -> assertThat(foundBy(source))
+                    .singleElement()
+                    .asString()
+                    .startsWith("controller-failing The background work 'sweeping' keeps failing"));
+        }
+    }
+
+    @Test
+    void similarAlarmsAreGroupedByALabel() {
+        rest.put(SYSTEM + "/targets/target/acme/label/region", "{'value': 'north'}");
+        raise(IntStream.range(0, 5)
+                .mapToObj(i -> "acme:/site[site-id=s" + i + "]")
+                .toArray(String[]::new));
+        assertThat(rest.get(ALARMS + "?group-by=region").json().path("groups")).isEmpty();
+        raise("acme:/", "probe:/");
+
+        JsonNode list = rest.get(ALARMS + "?group-by=region").json();
+
+        assertThat(list.path("groups").toString()).contains("\"id\":\"fault:north\"", "\"count\":6");
+        assertThat(list.findValuesAsText("resource")).containsExactly("probe:/");
+        assertThat(list.at("/counts/major").asInt()).isEqualTo(7);
+        assertThat(rest.get(ALARMS + "?group-by=region&group=fault:north")
+                        .json()
+                        .path("alarms"))
+                .hasSize(6);
+        assertThat(as("berliner", "GET", ALARMS + "?group-by=region", "").json().path("groups"))
+                .isEmpty();
+        assertThat(rest.get(ALARMS + "?group-by=a%20b").status()).isEqualTo(400);
+        assertThat(rest.get(ALARMS + "?group=fault:north").status()).isEqualTo(400);
     }
 }

@@ -50,12 +50,14 @@ record ReleaseAlarms(Targets targets) implements AlarmSource {
                 continue;
             }
             Map<String, DataNode> states = DataNode.root(view, Content.STATE).entries("cluster", "name");
-            for (String name : DataNode.root(view, Content.CONFIG)
-                    .entries("cluster", "name")
-                    .keySet()) {
+            for (DataNode config : DataNode.root(view, Content.CONFIG).entries("cluster")) {
+                String name = config.text("name");
                 DataNode state = states.getOrDefault(name, DataNode.MISSING).at("state");
                 Resource cluster = Resource.of(target, Path.of(Deployment.named("cluster", name)));
+                explain(target, config, findings);
                 if (!state.text("connection").equals("online")) {
+                    AlarmId away = AlarmType.BACKEND_UNREACHABLE.at(Resource.of(target), "cluster:" + name);
+                    types().forEach(type -> findings.explain(away, type.at(cluster)));
                     unobserved.add(cluster);
                     continue;
                 }
@@ -69,6 +71,19 @@ record ReleaseAlarms(Targets targets) implements AlarmSource {
         }
         findings.keep(id -> unobserved.contains(id.resource()));
         findings.keepBriefly(retried::contains);
+    }
+
+    /** A cluster fails with the Fleet manager or the Config Repo through which it is reached. */
+    private static void explain(TargetId target, DataNode cluster, Findings findings) {
+        for (String kind : List.of("fleet-manager", "config-repo")) {
+            if (cluster.at(kind).exists()) {
+                for (AlarmType type : List.of(AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED)) {
+                    findings.explain(
+                            type.at(Resource.of(target), kind + ":" + cluster.text(kind)),
+                            type.at(Resource.of(target), "cluster:" + cluster.text("name")));
+                }
+            }
+        }
     }
 
     private static void check(

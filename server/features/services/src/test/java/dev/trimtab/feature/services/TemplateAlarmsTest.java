@@ -39,6 +39,9 @@ final class TemplateAlarmsTest {
         }
 
         @Override
+        public void explain(AlarmId cause, AlarmId effects) {}
+
+        @Override
         public void keep(Predicate<AlarmId> unknown) {}
 
         @Override

@@ -451,10 +451,13 @@ final class GnmiBackend implements Backend {
                 }
                 yield new BackendUnavailableException(reason, true);
             }
-            case CANCELLED, DEADLINE_EXCEEDED -> new BackendUnavailableException(reason, true);
+            case DEADLINE_EXCEEDED ->
+                new BackendUnavailableException("it is connected, and does not answer in time", true);
+            case CANCELLED -> new BackendUnavailableException(reason, true);
             case UNAVAILABLE -> // of a broken connection, or the backend's own answer
-                new BackendUnavailableException(
-                        reason, status.getCause() != null || reason.startsWith("Network closed"));
+                status.getCause() != null || reason.startsWith("Network closed")
+                        ? new BackendUnavailableException("the connection has ended before its answer", true)
+                        : new BackendUnavailableException(reason);
             case OK, RESOURCE_EXHAUSTED, INTERNAL, DATA_LOSS -> new BackendUnavailableException(reason);
         };
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the compliance rules, and raises one alarm for each that is violated. A target is checked again only when it or its rules change. */
 public final class ComplianceAlarms implements AlarmSource {
     private static final AlarmType NOT_COMPLIANT =
-            new AlarmType("not-compliant", "'trimtab compliance show RULE' lists the violations.");
+            new AlarmType("not-compliant", "Look at the rule's violations, and correct them.");
 
     private final Targets targets;
     private final Supplier<List<ComplianceRule>> configured;

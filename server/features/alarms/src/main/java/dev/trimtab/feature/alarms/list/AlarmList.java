@@ -47,6 +47,9 @@ public final class AlarmList {
     private final Map<AlarmId, Alarm> alarms = new HashMap<>();
     /** The last finding of each raised alarm that has effects. */
     private final Map<AlarmId, Finding> causes = new HashMap<>();
+    /** Of the last check of each source, by its types. */
+    private final Map<Set<String>, List<Causes.Link>> links = new HashMap<>();
+
     /** Stored alarms that their sources have not found yet, so that their effects are not known. */
     private final Set<AlarmId> unconfirmed = new HashSet<>();
 
@@ -90,7 +93,7 @@ public final class AlarmList {
         List<Alarm> changes = debounce.changes(check, own, tree::isGone, now());
         log(changes);
         changes.forEach(this::put);
-        boolean areCausesNew = false;
+        boolean areCausesNew = !check.links().equals(links.put(types, check.links()));
         for (Finding finding : check.found().values()) {
             Finding cause = isRaised(finding.id())
                             && (finding.causesAllBelow() || !finding.effects().isEmpty())
@@ -235,7 +238,9 @@ public final class AlarmList {
         Instant now = now();
         openShelves = openShelves(now);
         Map<Shelf, Predicate<AlarmId>> matchers = Maps.toMap(openShelves, Shelf::matcher);
-        var known = new Causes(causes.values().stream());
+        var known = new Causes(
+                causes.values().stream(),
+                links.values().stream().flatMap(List::stream).filter(link -> isRaised(link.cause())));
         for (Alarm alarm : List.copyOf(alarms.values())) {
             Alarm.Shelving shelving = isShelvedByPerson(alarm, now) ? alarm.shelving() : shelving(alarm.id(), matchers);
             AlarmId parent = parent(alarm, known);

@@ -22,6 +22,7 @@ final class Check implements Findings {
 
     private final List<Predicate<AlarmId>> kept = new ArrayList<>();
     private final List<Predicate<AlarmId>> keptBriefly = new ArrayList<>();
+    private final List<Causes.Link> links = new ArrayList<>();
     private final Predicate<AlarmId> isRaised;
     private boolean hasOverflowed;
 
@@ -39,6 +40,15 @@ final class Check implements Findings {
         } else {
             hasOverflowed = true;
         }
+    }
+
+    @Override
+    public void explain(AlarmId cause, AlarmId effects) {
+        links.add(new Causes.Link(cause, effects));
+    }
+
+    List<Causes.Link> links() {
+        return links;
     }
 
     @Override

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Posts alerts to Alertmanager's API, version 2. Their labels are their identity, and they end unless they are repeated. */
-record AlertmanagerReceiver(URI address, Login login, String portal, HttpClients clients, InstantSource clock)
+record AlertmanagerReceiver(
+        URI address, boolean hasSeverityLabel, Login login, String portal, HttpClients clients, InstantSource clock)
         implements Receiver {
     static final Duration REPEAT = Duration.ofMinutes(1);
     /** Longer than a restart of the server, or Alertmanager would tell people that all is resolved. */
@@ -33,10 +34,12 @@ record AlertmanagerReceiver(URI address, Login login, String portal, HttpClients
         ArrayNode alerts = JsonNodeFactory.instance.arrayNode();
         for (Notice.Event event : events) {
             Notice before = event.before();
-            if (before != null && !before.severity().equals(event.notice().severity())) {
+            if (hasSeverityLabel
+                    && before != null
+                    && !before.severity().equals(event.notice().severity())) {
                 alerts.add(alert(before, now));
             }
-            Duration lifetime = event.notice().subject().equals("test") ? REPEAT : LIFETIME;
+            Duration lifetime = event.notice().subject().equals(Notice.TEST) ? REPEAT : LIFETIME;
             alerts.add(alert(event.notice(), event.isEnd() ? now : now.plus(lifetime)));
         }
         var request = HttpRequest.newBuilder(URI.create(address.toString().replaceFirst("/+$", "") + "/api/v2/alerts"));
@@ -55,7 +58,7 @@ record AlertmanagerReceiver(URI address, Login login, String portal, HttpClients
                         "alertname",
                         notice.type(),
                         "severity",
-                        notice.severity(),
+                        hasSeverityLabel ? notice.severity() : "",
                         "target",
                         notice.target(),
                         "resource",
@@ -67,7 +70,11 @@ record AlertmanagerReceiver(URI address, Login login, String portal, HttpClients
                         labels.put(name, value);
                     }
                 });
-        alert.putObject("annotations").put("summary", notice.text()).put("description", notice.advice());
+        alert.putObject("annotations")
+                .put("summary", notice.text())
+                .put("description", notice.advice())
+                .put("severity", notice.severity())
+                .put("pagerduty_severity", PagerDutyReceiver.severity(notice));
         return portal.isEmpty() ? alert : alert.put("generatorURL", notice.link(portal));
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.route;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.Lists;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.connections.CredentialsException;
@@ -15,12 +16,14 @@ final class Delivery {
 
     private final Outbox outbox;
     private final InstantSource clock;
+    private final Ticker ticker;
     private volatile Outcome outcome = new Outcome(null, "");
     private int failures;
-    /** By {@link System#nanoTime}, which no wrong clock moves. */
-    private long nextRound = System.nanoTime();
+    /** By {@link #ticker}, which no wrong clock moves. */
+    private long nextRound;
 
-    private long nextRepeat = System.nanoTime();
+    private long nextNews;
+    private long nextRepeat;
 
     /**
      * How it went last.
@@ -33,10 +36,14 @@ final class Delivery {
     /** Makes the receiver for one round: settings and credentials may have changed. */
     @FunctionalInterface
     interface Opener {
-        Receiver open() throws DeliveryException;
+        Receiver open() throws DeliveryException, InterruptedException;
     }
 
-    Delivery(Outbox outbox, InstantSource clock) {
+    Delivery(Outbox outbox, InstantSource clock, Ticker ticker) {
+        this.ticker = ticker;
+        nextRound = ticker.read();
+        nextNews = nextRound;
+        nextRepeat = nextRound;
         this.outbox = outbox;
         this.clock = clock;
     }
@@ -45,45 +52,63 @@ final class Delivery {
         return outcome;
     }
 
-    /** Sends what is due, unless it is too early after a failure or after the last news. */
+    /** Sends what is due, unless it is too early after a failure or after the last news. Repeats do not wait for news. */
     void round(Route route, Situation now, Opener opener) throws InterruptedException {
-        List<Notice.Event> due = outbox.due(now, clock.instant(), route.collectFor());
-        boolean repeats = route.destination() instanceof Route.Alertmanager && System.nanoTime() - nextRepeat >= 0;
-        List<Notice.Event> repeated = repeats ? outbox.repeated(now) : List.of();
-        if (System.nanoTime() - nextRound < 0 || (due.isEmpty() && repeated.isEmpty())) {
+        List<Notice.Event> waiting = outbox.due(now, clock.instant(), route.collectFor());
+        List<Notice.Event> due = ticker.read() - nextNews >= 0 ? waiting : List.of();
+        boolean repeats = route.destination() instanceof Route.Alertmanager && ticker.read() - nextRepeat >= 0;
+        if (ticker.read() - nextRound < 0
+                || (due.isEmpty() && (!repeats || outbox.repeated(now).isEmpty()))) {
             return;
         }
         try {
             Receiver receiver = opener.open();
+            String error = "";
             for (List<Notice.Event> some : Lists.partition(due, receiver.eventsMax())) {
                 outbox.postpone(some, clock.instant().minus(route.collectFor()));
-                receiver.send(some);
+                error = send(receiver, some);
                 outbox.delivered(some);
             }
-            for (List<Notice.Event> some : Lists.partition(repeated, receiver.eventsMax())) {
-                receiver.send(some);
+            if (!due.isEmpty()) {
+                nextNews = ticker.read() + route.collectFor().toNanos();
             }
             if (repeats) {
-                nextRepeat = System.nanoTime() + AlertmanagerReceiver.REPEAT.toNanos();
+                for (List<Notice.Event> some : Lists.partition(outbox.repeated(now), receiver.eventsMax())) {
+                    receiver.send(some);
+                }
+                nextRepeat = ticker.read() + AlertmanagerReceiver.REPEAT.toNanos();
             }
             failures = 0;
-            nextRound = System.nanoTime() + route.collectFor().toNanos();
-            outcome = new Outcome(clock.instant(), "");
+            outcome = new Outcome(clock.instant(), error);
         } catch (DeliveryException | CredentialsException e) {
             failed(String.valueOf(e.getMessage()));
         }
     }
 
+    /** Gives the error of those recipients that have not got them, if others have. */
+    private static String send(Receiver receiver, List<Notice.Event> events)
+            throws DeliveryException, InterruptedException {
+        try {
+            receiver.send(events);
+            return "";
+        } catch (DeliveryException e) {
+            if (!e.isPartial()) {
+                throw e;
+            }
+            return String.valueOf(e.getMessage());
+        }
+    }
+
     /** A round has failed. */
     void failed(String error) {
-        nextRound = System.nanoTime() + RETRY.after(++failures).toNanos();
+        nextRound = ticker.read() + RETRY.after(++failures).toNanos();
         outcome = new Outcome(outcome.success(), error);
     }
 
     /** Sends one event now. Gives why that has failed; empty after a success. */
     String test(Notice notice, Opener opener) throws InterruptedException {
         try {
-            opener.open().send(List.of(new Notice.Event("test", notice, null, false)));
+            opener.open().send(List.of(new Notice.Event(Notice.TEST, notice, null, false, clock.instant())));
             outcome = new Outcome(clock.instant(), "");
             return "";
         } catch (DeliveryException | CredentialsException e) {

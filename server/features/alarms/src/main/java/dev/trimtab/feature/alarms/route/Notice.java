@@ -1,12 +1,19 @@
 package dev.trimtab.feature.alarms.route;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.feature.alarms.list.Alarm;
+import dev.trimtab.feature.alarms.list.Grouping;
 import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +38,29 @@ record Notice(
         String since) {
     static final String ALARM = "alarm";
     static final String RESTORE = "restore";
+    static final String TEST = "test";
     private static final int TEXT_MAX = 1024;
+    private static final int NAMED_MAX = 10;
 
     /** What has happened to a notice; {@code before} is what the receiver has been told, null for nothing. */
-    record Event(String type, Notice notice, @Nullable Notice before, boolean isEnd, String id) {
-        Event(String type, Notice notice, @Nullable Notice before, boolean isEnd) {
-            this(type, notice, before, isEnd, UUID.randomUUID().toString());
+    record Event(String type, Notice notice, @Nullable Notice before, boolean isEnd, Instant time, String id) {
+        Event(String type, Notice notice, @Nullable Notice before, boolean isEnd, Instant time) {
+            this(type, notice, before, isEnd, time, UUID.randomUUID().toString());
         }
 
         /** As a retry of an earlier one. */
-        Event withId(String earlier) {
-            return new Event(type, notice, before, isEnd, earlier);
+        Event repeating(Event earlier) {
+            return new Event(type, notice, before, isEnd, earlier.time, earlier.id);
+        }
+
+        /** One line for people. */
+        String headline() {
+            boolean isRaised = notice.subject.equals(ALARM) && !isEnd;
+            return (isRaised ? notice.severity : type.replace("alarm.", "").replace('.', ' ')) + ": " + notice.text;
+        }
+
+        String advice() {
+            return isEnd ? "" : notice.advice;
         }
     }
 
@@ -58,6 +77,56 @@ record Notice(
                 advice,
                 alarm.page(),
                 alarm.raised().toString());
+    }
+
+    /** Some alarms of one group, the worst first. It has no resource, and its text changes only when its members do. */
+    static Notice ofGroup(String label, Grouping.Key key, List<Alarm> alarms, String advice) {
+        String qualifier = key.value().isEmpty() ? "!" + label : label + "=" + key.value();
+        List<String> targets = alarms.stream()
+                .map(one -> one.id().target().value())
+                .distinct()
+                .sorted()
+                .toList();
+        String text = "%d %s %s (%s): %s%s"
+                .formatted(
+                        alarms.size(),
+                        key.type(),
+                        alarms.size() == 1 ? "alarm" : "alarms",
+                        qualifier,
+                        String.join(", ", Iterables.limit(targets, NAMED_MAX)),
+                        targets.size() > NAMED_MAX ? " and " + (targets.size() - NAMED_MAX) + " more" : "");
+        Alarm worst = alarms.getFirst();
+        Instant since = Collections.min(Lists.transform(alarms, Alarm::raised));
+        return new Notice(
+                ALARM,
+                "",
+                "",
+                key.type(),
+                qualifier,
+                worst.severity().word(),
+                text,
+                advice + " The worst: " + worst.text(),
+                "/",
+                since.toString());
+    }
+
+    /** Whether a receiver that was told the other one has to be told this. */
+    boolean isNewsAfter(Notice told) {
+        boolean isGroup = subject.equals(ALARM) && resource.isEmpty();
+        return !severity.equals(told.severity) || (isGroup && !text.equals(told.text));
+    }
+
+    /** For programs. */
+    ObjectNode details() {
+        return Json.object()
+                .put("target", target)
+                .put("resource", resource)
+                .put("type", type)
+                .put("qualifier", qualifier)
+                .put("severity", severity)
+                .put("text", text)
+                .put("advice", advice)
+                .put("since", since);
     }
 
     static Notice ofApproval(String target, String id, String text, String page, Instant since) {
@@ -82,7 +151,7 @@ record Notice(
 
     static Notice ofTest(String route, String by, Instant now) {
         String text = Finding.printable("A test of the route " + route + ", by " + by, TEXT_MAX);
-        return new Notice("test", TargetId.SYSTEM.value(), "", "test", route, "info", text, "", "/", now.toString());
+        return new Notice(TEST, TargetId.SYSTEM.value(), "", "test", route, "info", text, "", "/", now.toString());
     }
 
     String id() {

@@ -85,7 +85,12 @@ final class Outbox {
         if (restore != null) {
             toldAgain = Set.copyOf(now.lasting().keySet());
             return List.of(new Notice.Event(
-                    "server.restored", restore, null, true, RESTORE_ID + Notice.digest(restore.since())));
+                    "server.restored",
+                    restore,
+                    null,
+                    true,
+                    Instant.parse(restore.since()),
+                    RESTORE_ID + Notice.digest(restore.since())));
         }
         List<Notice.Event> events = new ArrayList<>();
         for (Notice notice : now.news()) {
@@ -94,7 +99,8 @@ final class Outbox {
                         notice.subject().equals(Notice.ALARM) ? "alarm.raised" : "approval.waiting",
                         notice,
                         null,
-                        false));
+                        false,
+                        Instant.parse(notice.since())));
             }
         }
         sent.forEach((id, told) -> {
@@ -103,9 +109,9 @@ final class Outbox {
                 String end = told.subject().equals(Notice.ALARM)
                         ? "alarm." + now.ends().getOrDefault(id, "cleared")
                         : "approval.ended";
-                events.add(new Notice.Event(end, told, told, true));
-            } else if (!present.severity().equals(told.severity())) {
-                events.add(new Notice.Event("alarm.changed", present, told, false));
+                events.add(new Notice.Event(end, told, told, true, time));
+            } else if (present.isNewsAfter(told)) {
+                events.add(new Notice.Event("alarm.changed", present, told, false, time));
             }
         });
         Map<String, Waiting> next = new LinkedHashMap<>();
@@ -115,7 +121,7 @@ final class Outbox {
                     key(event),
                     earlier == null
                             ? new Waiting(event, time)
-                            : new Waiting(event.withId(earlier.event().id()), earlier.since()));
+                            : new Waiting(event.repeating(earlier.event()), earlier.since()));
         }
         waiting = next;
         return next.values().stream()
@@ -129,13 +135,13 @@ final class Outbox {
         return event.type() + event.notice().id() + event.notice().severity();
     }
 
-    /** All that has been told and lasts, with the text of now. */
+    /** All that has been told and lasts, with the text of now. Another severity waits for its own event. */
     List<Notice.Event> repeated(Situation now) {
         return sent.entrySet().stream()
                 .flatMap(told -> Stream.ofNullable(now.lasting().get(told.getKey()))
-                        .filter(present ->
-                                present.severity().equals(told.getValue().severity())))
-                .map(notice -> new Notice.Event("alarm.raised", notice, notice, false))
+                        .map(present ->
+                                present.severity().equals(told.getValue().severity()) ? present : told.getValue()))
+                .map(notice -> new Notice.Event("alarm.raised", notice, notice, false, Instant.parse(notice.since())))
                 .toList();
     }
 

@@ -13,8 +13,10 @@ import java.util.concurrent.TimeoutException;
 interface Receiver {
     Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** How many events one {@link #send} takes. */
-    int eventsMax();
+    /** How many events one {@link #send} takes. For people, a flood is one message, which names the first ones. */
+    default int eventsMax() {
+        return 10_000;
+    }
 
     /** Returns when the receiver has taken all of them. */
     void send(List<Notice.Event> events) throws DeliveryException, InterruptedException;
@@ -22,15 +24,21 @@ interface Receiver {
     /** Posts JSON. The answer's body is not told: it is another system's text. */
     static void post(HttpClients clients, HttpRequest.Builder request, String body, Tls tls)
             throws DeliveryException, InterruptedException {
-        HttpRequest built = request.header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(body))
-                .build();
+        call(clients, request.header("Content-Type", "application/json"), body, tls);
+    }
+
+    /** Posts anything, and gives the body of a successful answer. */
+    static byte[] call(HttpClients clients, HttpRequest.Builder request, String body, Tls tls)
+            throws DeliveryException, InterruptedException {
+        HttpRequest built =
+                request.POST(HttpRequest.BodyPublishers.ofString(body)).build();
         String host = built.uri().getAuthority();
         try {
-            int status = clients.send(built, tls, TIMEOUT, 1 << 20).statusCode();
-            if (status / 100 != 2) {
-                throw new DeliveryException(host + " answers " + status);
+            var answer = clients.send(built, tls, TIMEOUT, 1 << 20);
+            if (answer.statusCode() / 100 != 2) {
+                throw new DeliveryException(host + " answers " + answer.statusCode());
             }
+            return answer.body();
         } catch (IOException e) {
             throw new DeliveryException(
                     host + (e instanceof ConnectException ? " takes no connections" : " does not answer: " + e));

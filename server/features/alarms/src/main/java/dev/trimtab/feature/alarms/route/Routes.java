@@ -1,10 +1,12 @@
 package dev.trimtab.feature.alarms.route;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Ticker;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.connections.CredentialSource;
+import dev.trimtab.connections.Credentials;
 import dev.trimtab.connections.HttpClients;
 import dev.trimtab.connections.Login;
 import dev.trimtab.core.Kernel;
@@ -128,7 +130,7 @@ public final class Routes implements AlarmSource, AutoCloseable {
 
     private void round(Delivery delivery, Route route, Situation situation, Settings now) {
         try {
-            delivery.round(route, situation, () -> receiver(route, now));
+            delivery.round(route, situation, () -> receiver(route, now, logins));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
@@ -138,20 +140,45 @@ public final class Routes implements AlarmSource, AutoCloseable {
     }
 
     private Delivery delivery(Route route) {
-        return deliveries.computeIfAbsent(
-                route.audience(), _ -> new Delivery(new Outbox(kernel.store(), route), kernel.clock()));
+        return deliveries.computeIfAbsent(route.audience(), _ -> newDelivery(route));
     }
 
-    private Receiver receiver(Route route, Settings now) throws DeliveryException {
+    private Delivery newDelivery(Route route) {
+        return new Delivery(new Outbox(kernel.store(), route), kernel.clock(), Ticker.systemTicker());
+    }
+
+    private Receiver receiver(Route route, Settings now, CredentialSource source)
+            throws DeliveryException, InterruptedException {
         URI address = route.address(now.hosts());
-        String credentials = route.destination().credentials();
-        if (route.destination() instanceof Route.Webhook) {
-            return new WebhookReceiver(address, logins.named(credentials), now.portal(), clients, kernel.clock());
-        }
-        Login login = credentials.isEmpty() ? Login.ANONYMOUS : Login.of(logins.named(credentials));
-        return route.destination() instanceof Route.Mail mail
-                ? new MailReceiver(address, mail, login, now.portal())
-                : new AlertmanagerReceiver(address, login, now.portal(), clients, kernel.clock());
+        String portal = now.portal();
+        Optional<Credentials> credentials = Optional.of(route.destination().credentials())
+                .filter(name -> !name.isEmpty())
+                .map(source::named);
+        Supplier<Login> login = () -> credentials.map(Login::of).orElse(Login.ANONYMOUS);
+        return switch (route.destination()) {
+            case Route.Alertmanager one ->
+                new AlertmanagerReceiver(address, one.severityLabel(), login.get(), portal, clients, kernel.clock());
+            case Route.Webhook one ->
+                new WebhookReceiver(
+                        address,
+                        credentials
+                                .map(files -> WebhookReceiver.Secrets.of(one, files))
+                                .orElse(WebhookReceiver.Secrets.NONE),
+                        portal,
+                        clients,
+                        kernel.clock());
+            case Route.Slack _ -> new SlackReceiver(address, portal, clients);
+            case Route.Teams _ -> new TeamsReceiver(address, portal, clients);
+            case Route.PagerDuty one -> new PagerDutyReceiver(address, one.routingKey(), portal, clients);
+            case Route.Mail one ->
+                new MailReceiver(
+                        address,
+                        one,
+                        one.oauth() == null
+                                ? login.get()
+                                : MailReceiver.login(one.oauth(), credentials.orElseThrow(), clients),
+                        portal);
+        };
     }
 
     private void show(List<Route> routes) {
@@ -186,24 +213,42 @@ public final class Routes implements AlarmSource, AutoCloseable {
      *
      * @throws FailureException with the cause if nobody did
      */
-    public String test(String name, Principal by) throws InterruptedException {
-        Settings now = settings.get();
+    public String test(String name, Principal by) {
+        return test(name, by, settings.get(), logins, this::delivery);
+    }
+
+    /** The same with settings and credentials that are not committed. It leaves no trace in the route's state. */
+    public String tryOut(String name, Principal by, Settings tried, CredentialSource source) {
+        return test(name, by, tried, source, this::newDelivery);
+    }
+
+    private String test(
+            String name, Principal by, Settings now, CredentialSource source, Function<Route, Delivery> delivery) {
         Route route = now.routes().stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new Failure.NotFound("there is no route " + name).asException());
-        String error = delivery(route)
-                .test(Notice.ofTest(name, by.subject(), kernel.clock().instant()), () -> receiver(route, now));
-        if (!error.isEmpty()) {
-            throw new Failure.FailedPrecondition("the test was not delivered: " + error).asException();
+        try {
+            String error = delivery.apply(route)
+                    .test(
+                            Notice.ofTest(name, by.subject(), kernel.clock().instant()),
+                            () -> receiver(route, now, source));
+            if (!error.isEmpty()) {
+                throw new Failure.FailedPrecondition("the test was not delivered: " + error).asException();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new Failure.Unavailable("the receiver", Duration.ofSeconds(1)).asException();
         }
-        return "The "
-                + switch (route.destination()) {
-                    case Route.Alertmanager _ -> "alertmanager";
-                    case Route.Webhook _ -> "webhook";
-                    case Route.Mail _ -> "mail server";
-                }
-                + " has taken the test.";
+        return switch (route.destination()) {
+            case Route.Alertmanager _ -> "The alertmanager has taken the test.";
+            case Route.Webhook _ -> "The webhook has taken the test.";
+            case Route.Slack _ -> "Slack has taken the test.";
+            case Route.Teams _ -> "The workflow has taken the test. Check that it has posted it in the channel.";
+            case Route.PagerDuty _ ->
+                "PagerDuty has taken the test, which is resolved again. Check that the service shows it.";
+            case Route.Mail _ -> "The mail server has taken the test.";
+        };
     }
 
     @Override

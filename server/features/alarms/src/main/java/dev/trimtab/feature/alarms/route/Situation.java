@@ -4,11 +4,14 @@ import com.google.common.collect.Iterables;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.AlarmGroup;
+import dev.trimtab.feature.alarms.list.Grouping;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * How things are for one route.
@@ -51,7 +54,12 @@ record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, Str
                 }
             }
         }
-        AlarmGroup.of(severe).stream().map(AlarmGroup::top).map(notice).forEach(now.news::add);
+        List<Alarm> tops = AlarmGroup.of(severe).stream().map(AlarmGroup::top).toList();
+        if (route.grouping().label().isEmpty()) {
+            tops.stream().map(notice).forEach(now.news::add);
+        } else {
+            now.group(route.grouping(), alarms, tops, advice);
+        }
         for (Approval approval : approvals) {
             if (route.approvals() && approval.targets().stream().allMatch(route::isAbout)) {
                 now.news.add(approval.notice());
@@ -59,5 +67,31 @@ record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, Str
             }
         }
         return now;
+    }
+
+    /** Tells of the groups of {@code tops}. A group lasts as long as one of its alarms does, and ends as they do. */
+    private void group(Grouping grouping, List<Alarm> alarms, List<Alarm> tops, Function<String, String> advice) {
+        Function<List<Alarm>, List<Notice>> groups = some -> some.stream()
+                .collect(Collectors.groupingBy(grouping::keyOf, LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(one -> Notice.ofGroup(
+                        grouping.label(),
+                        one.getKey(),
+                        one.getValue(),
+                        advice.apply(one.getKey().type())))
+                .toList();
+        List<Alarm> lasts = new ArrayList<>();
+        for (Alarm alarm : alarms.stream().sorted(Alarm.WORST_FIRST).toList()) {
+            String id = Notice.of(alarm, "").id();
+            String end = ends.get(id);
+            if (end != null) {
+                ends.put(groups.apply(List.of(alarm)).getFirst().id(), end);
+            } else if (lasting.containsKey(id)) {
+                lasts.add(alarm);
+            }
+        }
+        news.addAll(groups.apply(tops));
+        Iterables.concat(groups.apply(lasts), news).forEach(group -> lasting.put(group.id(), group));
     }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Devices that should be connected and are not. */
 public final class DeviceAlarms implements AlarmSource {
-    private static final AlarmType DISCONNECTED = new AlarmType(
+    static final AlarmType DISCONNECTED = new AlarmType(
             "device-disconnected",
             "Check the device, its SIM card and its cell. If it is away on purpose, disable it in its group.");
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The probes of sites: each {@code monitoring/edge-device} reports its end-to-end tests to the site's Prometheus. */
 public final class ProbeAlarms implements AlarmSource, AutoCloseable {
-    private static final AlarmType FAILING = new AlarmType(
+    static final AlarmType FAILING = new AlarmType(
             "probe-failing", "A phone at the site cannot use the network. Check cells, user plane and core.");
     private static final AlarmType SILENT = new AlarmType(
             "probe-silent", "Check the probe, the site's Prometheus, and that adapter-access lists its host.");
@@ -78,7 +78,8 @@ public final class ProbeAlarms implements AlarmSource, AutoCloseable {
             Instant started,
             CompletableFuture<Answer> answer,
             @Nullable Answer before) {
-        @Nullable Answer newest() {
+        @Nullable
+        Answer newest() {
             return answer.isDone() ? answer.join() : before;
         }
     }

@@ -27,6 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * User planes that are down, and sites that are lost.
@@ -72,6 +73,7 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
             for (Site site : sites) {
                 var parts = new Parts(site, systems);
                 userPlanes(site, parts, findings, unmeasured);
+                cores(site, parts, findings);
                 if (parts.count(probes.works(site)).isLost()) {
                     findings.raise(new Finding(
                                     LOST.at(site.resource()),
@@ -86,6 +88,16 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
         }
         findings.keep(id -> hasDial && unmeasured.contains(id));
         findings.keepBriefly(unknown::contains);
+    }
+
+    /** Without its core, no device of a site attaches, and no probe does. */
+    private static void cores(Site site, Parts parts, Findings findings) {
+        for (DataNode core :
+                parts.cores().flatMap(url -> parts.systemsAt(url).stream()).toList()) {
+            AlarmId away = AlarmType.BACKEND_UNREACHABLE.at(Resource.of(site.target()), core.text("name"));
+            findings.explain(away, DeviceAlarms.DISCONNECTED.at(site.resource()));
+            findings.explain(away, ProbeAlarms.FAILING.at(site.resource()));
+        }
     }
 
     private static void userPlanes(Site site, Parts parts, Findings findings, Set<AlarmId> unmeasured) {
@@ -140,20 +152,24 @@ public record SiteAlarms(Targets targets, ProbeAlarms probes) implements AlarmSo
             add("its fabric", answers(config.at("fabric").text("endpoint")));
             config.entries("small-cell")
                     .forEach(cell -> add("cell " + cell.text("small-cell-id"), answers(cell.text("control-endpoint"))));
-            for (String core : List.of("core-4g", "core-5g")) {
-                add(
-                        "its core",
-                        answers(config.at("connectivity-service", core).text("endpoint"))
-                                .filter(works -> !works));
-            }
+            cores().forEach(url -> add("its core", answers(url).filter(works -> !works)));
             return this;
+        }
+
+        /** Their URLs. */
+        Stream<String> cores() {
+            return Stream.of("core-4g", "core-5g")
+                    .map(core -> site.config().at("connectivity-service", core).text("endpoint"));
+        }
+
+        List<DataNode> systemsAt(String url) {
+            return authority(url).isEmpty() ? List.of() : systems.getOrDefault(authority(url), List.of());
         }
 
         /** Whether the system at a URL answers. One that cannot be read says nothing until it fails. */
         Optional<Boolean> answers(String url) {
             Optional<Boolean> answers = Optional.empty();
-            for (DataNode system :
-                    authority(url).isEmpty() ? List.<DataNode>of() : systems.getOrDefault(authority(url), List.of())) {
+            for (DataNode system : systemsAt(url)) {
                 String status = system.text("status");
                 if (status.equals("unreachable")) {
                     effects.add(AlarmType.BACKEND_UNREACHABLE.at(Resource.of(site.target()), system.text("name")));

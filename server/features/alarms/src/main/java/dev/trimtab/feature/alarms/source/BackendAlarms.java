@@ -20,18 +20,17 @@ import dev.trimtab.southbound.state.StateReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Backends and the systems behind them, as {@code /system/targets/target/state} shows them.
- *
- * @param started when this node began to lead; adapters tell of their systems a little later
- */
-public record BackendAlarms(Targets targets, InstantSource clock, Instant started) implements AlarmSource {
+/** Backends and the systems behind them, as {@code /system/targets/target/state} shows them. */
+public final class BackendAlarms implements AlarmSource {
     private static final AlarmType DRIFTED = new AlarmType(
             "backend-drifted", "Look at the differences. Send the configuration again, or adopt what the backend has.");
     private static final AlarmType NOT_VERIFIED = new AlarmType(
@@ -46,6 +45,38 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
 
     private static final Duration STARTING = Duration.ofMinutes(1);
     private static final Duration BEHIND_AFTER = Duration.ofMinutes(15);
+
+    /** By then an adapter has told which of its systems keeps failing. */
+    private static final Duration SYSTEM_NAMED = Duration.ofSeconds(25);
+
+    /** A system that has no URL, such as {@code fleet-manager:main}. */
+    private static final Pattern KIND_AND_NAME = Pattern.compile("([a-z-]+):([^/]+)");
+
+    private final Targets targets;
+    private final InstantSource clock;
+    private final Instant started;
+    private volatile List<TargetId> notInSync = List.of();
+
+    /** Made when this node begins to lead; adapters tell of their systems a little later. */
+    public BackendAlarms(Targets targets, InstantSource clock) {
+        this.targets = targets;
+        this.clock = clock;
+        this.started = clock.instant();
+    }
+
+    /** The target of each backend that, at the last check, was neither in sync nor unverifiable by design. */
+    public List<TargetId> notInSync() {
+        return notInSync;
+    }
+
+    private static boolean isSettled(DataNode state) {
+        String error = state.text("last-error");
+        return state.text("sync").equals("in-sync")
+                || (state.text("sync").equals("not-verified")
+                        && (error.isEmpty()
+                                || error.startsWith(StateReport.CANNOT_BE_READ)
+                                || error.startsWith(StateReport.NOT_SHOWN)));
+    }
 
     @Override
     public String name() {
@@ -79,6 +110,7 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
     @Override
     public void check(Findings findings) {
         Map<String, DataNode> states = states(targets);
+        List<TargetId> unsettled = new ArrayList<>();
         var unknown = new Unknown(clock.instant().isBefore(started.plus(STARTING)));
         for (TargetView view : targets.all()) {
             TargetId target = view.snapshot().target();
@@ -87,8 +119,12 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
             for (String name : targets.backends(target)) {
                 DataNode own = named.isEmpty() ? state : named.getOrDefault(name, DataNode.MISSING);
                 new OneBackend(target, name, own, findings, unknown).check();
+                if (!isSettled(own)) {
+                    unsettled.add(target);
+                }
             }
         }
+        notInSync = List.copyOf(unsettled);
         findings.keep(unknown::lasts);
         findings.keepBriefly(unknown::passes);
     }
@@ -161,11 +197,19 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
                 case "unreachable" -> {
                     if (!ofSystems.contains(sync)) {
                         // Without a reason, the first attempt to connect is still under way.
-                        findings.raise(
-                                finding(AlarmType.BACKEND_UNREACHABLE, Severity.MAJOR, "cannot be reached", error)
-                                        .after(error.isEmpty() ? STARTING : Duration.ZERO));
+                        Duration delay = error.isEmpty()
+                                ? STARTING
+                                : isConnected && ofSystems.contains("waiting") ? SYSTEM_NAMED : Duration.ZERO;
+                        findings.raise(unreachable(isConnected, error).after(delay));
                     }
                     add(unknown.lasting, name, DRIFTED, NOT_VERIFIED);
+                    if (!isConnected
+                            && name.equals(BackendId.DEFAULT)
+                            && !state.at("name").exists()) { // the alarms of its systems are from before
+                        findings.explain(
+                                AlarmType.BACKEND_UNREACHABLE.at(Resource.of(target), name),
+                                AlarmType.BACKEND_UNREACHABLE.at(Resource.of(target)));
+                    }
                 }
                 case "refused" -> {
                     if (!ofSystems.contains(sync)) {
@@ -180,18 +224,31 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
                             "differs from the configuration",
                             state.at("drift").number("differences") + " differences"));
                 case "not-verified" -> {
-                    if (!error.isEmpty()
-                            && !error.startsWith(StateReport.CANNOT_BE_READ)
-                            && !error.startsWith(StateReport.NOT_SHOWN)) {
-                        findings.raise(finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error)
-                                .after(DOUBT));
+                    if (!isSettled(state)) {
+                        Finding doubt = error.startsWith(StateReport.NOT_COMPARED)
+                                ? unreachable(isConnected, error.substring(StateReport.NOT_COMPARED.length()))
+                                : finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error);
+                        findings.raise(doubt.after(DOUBT));
                         add(unknown.passing, name, DRIFTED);
                     }
                 }
                 case "held" -> findings.raise(finding(DRIFTED, Severity.MAJOR, "gets no changes", error));
                 case "in-sync" -> {}
-                default -> pending(isConnected);
+                default -> {
+                    pending(isConnected);
+                    if (ofSystems.isEmpty()) { // a new connection is no evidence that it works
+                        add(unknown.passing, name, AlarmType.BACKEND_UNREACHABLE);
+                    }
+                }
             }
+        }
+
+        private Finding unreachable(boolean isConnected, String error) {
+            return finding(
+                    AlarmType.BACKEND_UNREACHABLE,
+                    Severity.MAJOR,
+                    isConnected ? "keeps failing" : "cannot be reached",
+                    error);
         }
 
         private void pending(boolean isConnected) {
@@ -219,11 +276,13 @@ public record BackendAlarms(Targets targets, InstantSource clock, Instant starte
         private String check(DataNode system) {
             String status = system.text("status");
             String id = system.text("name");
-            String subject = id + " of " + target;
+            Matcher parts = KIND_AND_NAME.matcher(id);
+            String subject = (parts.matches() ? "The " + parts.group(1).replace('-', ' ') + " " + parts.group(2) : id)
+                    + " of " + target;
             unknown.told.put(target, id);
             switch (status) {
                 case "unreachable" ->
-                    findings.raise(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " does not answer", system));
+                    findings.raise(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
                 case "refused" ->
                     findings.raise(
                             ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " refuses the configuration", system));

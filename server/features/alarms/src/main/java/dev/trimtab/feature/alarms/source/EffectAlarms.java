@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public record EffectAlarms(Targets targets, Backends backends) implements AlarmSource {
     private static final AlarmType NOT_IN_EFFECT = new AlarmType(
             "not-in-effect",
-            "Change or delete the values that trimtab accounting lists. Close the alarm if they are meant so.");
+            "Change or delete the values that the backend's page lists. Close the alarm if they are meant so.");
 
     @Override
     public String name() {

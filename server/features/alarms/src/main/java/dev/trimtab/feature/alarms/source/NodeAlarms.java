@@ -18,10 +18,8 @@ import java.util.function.Supplier;
 
 /** The nodes of a cluster, and the certificates of each. The other members are asked, which takes time if one is lost. */
 public record NodeAlarms(Supplier<ClusterStatus> cluster, InstantSource clock) implements AlarmSource {
-    private static final AlarmType LOST =
-            new AlarmType("node-lost", "Start the node again, or replace it. See trimtab cluster status.");
-    private static final AlarmType WARNING =
-            new AlarmType("node-warning", "See trimtab cluster status, and the node's log.");
+    private static final AlarmType LOST = new AlarmType("node-lost", "Start the node again, or replace it.");
+    private static final AlarmType WARNING = new AlarmType("node-warning", "Look at the node's status and its log.");
     private static final AlarmType CERTIFICATE =
             new AlarmType("certificate-expiring", "Renew the certificate before it ends.");
     private static final String PAGE = "/nodes";

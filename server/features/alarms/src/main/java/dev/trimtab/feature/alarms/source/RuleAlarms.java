@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
+import com.google.common.base.Suppliers;
 import dev.trimtab.api.rest.http.Urls;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.feed.TargetView;
@@ -10,6 +11,7 @@ import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
+import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.Visibility;
@@ -18,8 +20,10 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The alarms that people have defined over state leaves and dials. */
 public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) implements AlarmSource {
@@ -38,17 +42,24 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
 
     @Override
     public void check(Findings findings) {
+        Supplier<Map<String, DataNode>> states = Suppliers.memoize(() -> BackendAlarms.states(targets));
         for (AlarmRule rule : rules.get()) {
             for (TargetView view : targets.all()) {
                 if (rule.isFor(view.snapshot().target(), view.model().id())) {
                     rule.leaf(view.model())
-                            .ifPresent(leaf -> check(rule, leaf, new VisibleTarget(view, Visibility.ALL), findings));
+                            .ifPresent(leaf ->
+                                    check(rule, leaf, new VisibleTarget(view, Visibility.ALL), states, findings));
                 }
             }
         }
     }
 
-    private void check(AlarmRule rule, SchemaNode leaf, VisibleTarget view, Findings findings) {
+    private void check(
+            AlarmRule rule,
+            SchemaNode leaf,
+            VisibleTarget view,
+            Supplier<Map<String, DataNode>> states,
+            Findings findings) {
         TargetId target = view.view().snapshot().target();
         for (LeafValues.Found value : LeafValues.of(rule.leaves(), view)) {
             if (!rule.lasts().holds(leaf, value.text())) {
@@ -71,12 +82,21 @@ public record RuleAlarms(Targets targets, Supplier<List<AlarmRule>> rules) imple
                     && LeafValues.of(new RulePattern(id.resource().path()), view)
                             .isEmpty();
             boolean hasBackend = !targets.backends(target).isEmpty();
-            boolean isSilent = hasBackend && view.view().reported().isEmpty();
-            findings.keep(isMissing.and(id -> isSilent || hasEntry(id.resource().path(), view)));
+
+            findings.keep(isMissing.and(id -> (hasBackend && isSilent(target, states.get()))
+                    || hasEntry(id.resource().path(), view)));
             if (hasBackend) { // after it connects, a backend reports its entries one by one
                 findings.keepBriefly(isMissing);
             }
         }
+    }
+
+    /** Whether a backend is away, or none reports. Dials and other backends say nothing of the entries that it had. */
+    private boolean isSilent(TargetId target, Map<String, DataNode> states) {
+        DataNode state = states.getOrDefault(target.value(), DataNode.MISSING);
+        return targets.backends(target).stream().noneMatch(backend -> targets.isReported(target, backend))
+                || Stream.concat(Stream.of(state), state.entries("backend").stream())
+                        .anyMatch(one -> !one.text("connection").equals("connected"));
     }
 
     private static boolean hasEntry(Path leaf, VisibleTarget view) {

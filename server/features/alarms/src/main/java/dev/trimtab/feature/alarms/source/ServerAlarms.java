@@ -188,7 +188,7 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
                     .findFirst()
                     .orElse(TargetId.SYSTEM);
             String text = "Commit '" + commit.id() + "' of " + commit.author()
-                    + " was not confirmed, and could not be undone. Its change stays, and its locks have ended; 'trimtab pending' says why";
+                    + " was not confirmed, and could not be undone. Its change stays, and its locks have ended";
             findings.raise(new Finding(UNDO.at(Resource.of(first), commit.id()), Severity.MAJOR, text)
                     .mendedAt("/history/" + commit.transaction()));
         }

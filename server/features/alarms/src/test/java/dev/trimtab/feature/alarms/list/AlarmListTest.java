@@ -285,4 +285,22 @@ class AlarmListTest {
         assertThat(runner.unchecked()).contains("The check of lamps has failed.");
         assertThat(only().isRaised()).isTrue();
     }
+
+    @Test
+    void anotherSourceMayKnowTheCause() {
+        var cause = new Finding(TYPE.at(Resource.of(ACME), "core"), Severity.MAJOR, "It is away");
+        var elsewhere = new Finding(TYPE.at(Resource.parse("acme:/site[site-id=oslo]")), Severity.MINOR, "It is down");
+        var other = new Check(list::isRaised);
+        other.explain(cause.id(), TYPE.at(BERLIN));
+        list.update(Set.of("other"), new Debounce(), other);
+
+        find(FAULT, cause, elsewhere);
+        assertThat(list.all())
+                .filteredOn(alarm -> cause.id().equals(alarm.parent()))
+                .extracting(Alarm::id)
+                .containsExactly(FAULT.id());
+
+        find(FAULT, elsewhere);
+        assertThat(list.all()).allMatch(alarm -> alarm.parent() == null);
+    }
 }

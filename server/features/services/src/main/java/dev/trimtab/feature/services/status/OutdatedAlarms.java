@@ -25,9 +25,8 @@ import java.util.stream.Collectors;
 
 /** Services whose stored output differs from what their templates make now, as after an upgrade. */
 public record OutdatedAlarms(CatalogReader catalogs, Kernel kernel, Ownership ownership) implements AlarmSource {
-    private static final AlarmType OUTDATED = new AlarmType(
-            "service-outdated",
-            "Preview the difference with trimtab services redeploy --dry-run, then redeploy the service.");
+    private static final AlarmType OUTDATED =
+            new AlarmType("service-outdated", "Preview the difference, then redeploy the service.");
 
     @Override
     public String name() {

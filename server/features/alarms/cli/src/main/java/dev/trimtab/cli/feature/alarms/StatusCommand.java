@@ -162,6 +162,9 @@ final class StatusCommand {
         if (!alarms.fresh()) {
             return "It is not known whether all is well.";
         }
+        if (!alarms.wellOr(true)) {
+            return "No alarms. Backends that are not in sync: " + alarms.backendsNotInSyncOr(0);
+        }
         return nothingWaits ? "All is well." : "No alarms.";
     }
 
