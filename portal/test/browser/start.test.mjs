@@ -86,18 +86,38 @@ describe('the first page', () => {
       'imsi-definition': { mcc: '001', mnc: '01', enterprise: 0, format: 'CCCNNSSSSSSSSSS' },
       'connectivity-service': { 'core-5g': { endpoint: `http://${gateway.host}${new URL(core.at).pathname}` } },
       'ip-domain': [{ 'ip-domain-id': 'd1', dnn: 'internet', subnet: '10.250.0.0/16' }],
-      'device-group': [{ 'device-group-id': 'g1', 'ip-domain': 'd1', 'traffic-class': 'plain', mbr: { uplink: '1000000', downlink: '1000000' } }],
+      'device-group': [
+        { 'device-group-id': 'g1', 'ip-domain': 'd1', 'traffic-class': 'plain', mbr: { uplink: '1000000', downlink: '1000000' } },
+      ],
       'small-cell': [{ 'small-cell-id': 'c1', address: '127.0.0.1', tac: '1' }],
       upf: [{ 'upf-id': 'u1', address: '127.0.0.1', port: 22405 }],
-      slice: [{ 'slice-id': 's1', sst: '1', sd: '010203', upf: 'u1', 'default-behavior': 'ALLOW-ALL', 'device-group': [{ 'device-group': 'g1' }] }],
+      slice: [
+        {
+          'slice-id': 's1',
+          sst: '1',
+          sd: '010203',
+          upf: 'u1',
+          'default-behavior': 'ALLOW-ALL',
+          'device-group': [{ 'device-group': 'g1' }],
+        },
+      ],
     };
     const driven = (adapter, host) => ({ connection: { adapter }, 'adapter-access': { host } });
-    await add(test, { name: 'mill', model: 'aether', version: '2.1.0', ...driven('sd-core', [gateway.host]) }, {
-      'onf-traffic-class:traffic-class': [{ 'traffic-class-id': 'plain', qci: 9, arp: 9 }],
-      'onf-site:site': [site],
-    });
+    await add(
+      test,
+      { name: 'mill', model: 'aether', version: '2.1.0', ...driven('sd-core', [gateway.host]) },
+      {
+        'onf-traffic-class:traffic-class': [{ 'traffic-class-id': 'plain', qci: 9, arp: 9 }],
+        'onf-site:site': [site],
+      },
+    );
     await add(test, { name: 'shops', model: 'lifecycle', version: '1.0.0', ...driven('lifecycle', hosts) }, configuration);
-    await add(test, { name: 'gate', model: 'zoo', version: '1.0.0', connection: { address: '127.0.0.1', port: Number(device.at), tls: false } });
+    await add(test, {
+      name: 'gate',
+      model: 'zoo',
+      version: '1.0.0',
+      connection: { address: '127.0.0.1', port: Number(device.at), tls: false },
+    });
     const page = await portal.signedIn('targets');
     for (const name of ['mill', 'shops']) await page.getByRole('row', { name }).getByText('in effect').waitFor();
     await page.getByRole('link', { name: 'Trimtab, start' }).click();
@@ -105,17 +125,30 @@ describe('the first page', () => {
     gateway.isBroken = true;
     await Promise.all([clusters.stop(), device.stop()]);
 
-    const causes = [`${gateway.host}.* of mill is unavailable`, 'The fleet manager simulated of shops is unavailable', 'of gate cannot be reached'];
+    const causes = [
+      `${gateway.host}.* of mill is unavailable`,
+      'The fleet manager simulated of shops is unavailable',
+      'of gate cannot be reached',
+    ];
     await heading(page, new RegExp(`^(?!.*The cluster)${causes.map(cause => `(?=.*${cause})`).join('')}`));
     await page.getByText('10 alarms beneath it').waitFor();
-    await page.getByText(/of mill is unavailable: .*503/).first().waitFor();
+    await page
+      .getByText(/of mill is unavailable: .*503/)
+      .first()
+      .waitFor();
     await look(portal, page, 'three causes');
   });
 
   it('groups similar alarms by a label', async test => {
     for (let i = 0; i < 7; i++) {
       const label = [{ name: 'region', value: i ? 'north' : 'south' }];
-      await add(test, { name: `pen-${i}`, model: 'zoo', version: '1.0.0', label, connection: { address: '127.0.0.1', port: 1, tls: false } });
+      await add(test, {
+        name: `pen-${i}`,
+        model: 'zoo',
+        version: '1.0.0',
+        label,
+        connection: { address: '127.0.0.1', port: 1, tls: false },
+      });
     }
     const page = await portal.signedIn('', { colorScheme: 'light' }); // in a context of its own, which forgets the label
     await heading(page, /\d × Backend unreachable \(model zoo\)/);
@@ -123,7 +156,7 @@ describe('the first page', () => {
     await page.getByLabel('Group by label').fill('region');
     await page.keyboard.press('Enter');
 
-    await heading(page, /of pen-0 cannot be reached.*6 × Backend unreachable \(region north\)/);
+    await heading(page, /6 × Backend unreachable \(region north\).*of pen-0 cannot be reached/);
     await page.getByText('Each of the 6').click();
     await page.getByText('pen-6', { exact: true }).first().waitFor();
     await look(portal, page, 'similar alarms');

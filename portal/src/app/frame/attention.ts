@@ -31,7 +31,7 @@ export class Attention {
   private isShown = false;
 
   /** The label by which similar alarms are grouped. The browser remembers it. */
-  readonly label = signal(localStorage.getItem(LABEL_KEY) ?? USUAL_LABEL);
+  readonly label = signal(globalThis.localStorage?.getItem(LABEL_KEY) ?? USUAL_LABEL);
 
   /** Null if the server keeps none. */
   readonly alarms = new Poll(

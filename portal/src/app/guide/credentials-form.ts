@@ -85,8 +85,8 @@ export class CredentialsForm {
   );
 
   /** A generated text is shown, since the other side needs it too. */
-  protected isGenerated(text: string): boolean {
-    return !!text && this.first().files.some(file => file.text === text);
+  protected isGenerated(name: string): boolean {
+    return this.first().files.some(file => file.name === name && file.text);
   }
 
   protected isMasked(name: string): boolean {

@@ -46,7 +46,7 @@ export function titleOf({ count, type, value }: SimilarAlarms, by: string): stri
 /** The open alarms and the groups. */
 export function worstFirst(list?: AlarmList | null): (Alarm | SimilarAlarms)[] {
   const open = list?.alarms.filter(one => one.operatorState !== 'closed') ?? [];
-  return [...open, ...(list?.groups ?? [])].sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
+  return [...(list?.groups ?? []), ...open].sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
 }
 
 /** The worst of those in a few words each. What is beneath an alarm is left out. */

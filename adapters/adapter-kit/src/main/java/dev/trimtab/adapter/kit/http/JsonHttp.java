@@ -151,7 +151,8 @@ public final class JsonHttp implements AutoCloseable {
             status = response.statusCode();
             var answer = new Answer(uri, response.statusCode(), response.body(), response.headers());
             if (answer.status() >= 500 || IN_PASSING.contains(answer.status())) {
-                throw new BackendUnavailableException(uri + " answered " + answer.status() + ": " + answer.reason());
+                throw new BackendUnavailableException(uri + " answered " + answer.status()
+                        + (answer.reason().isEmpty() ? "" : ": " + answer.reason()));
             }
             return answer;
         } catch (IOException e) {

@@ -14,6 +14,7 @@ import dev.trimtab.core.port.alarm.Findings;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.core.port.alarm.Severity;
 import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.state.StateReport;
@@ -118,7 +119,7 @@ public final class BackendAlarms implements AlarmSource {
             Map<String, DataNode> named = state.entries("backend", "name");
             for (String name : targets.backends(target)) {
                 DataNode own = named.isEmpty() ? state : named.getOrDefault(name, DataNode.MISSING);
-                new OneBackend(target, name, own, findings, unknown).check();
+                new OneBackend(targets, target, name, own, findings, unknown).check();
                 if (!isSettled(own)) {
                     unsettled.add(target);
                 }
@@ -168,7 +169,8 @@ public final class BackendAlarms implements AlarmSource {
         }
     }
 
-    private record OneBackend(TargetId target, String name, DataNode state, Findings findings, Unknown unknown) {
+    private record OneBackend(
+            Targets targets, TargetId target, String name, DataNode state, Findings findings, Unknown unknown) {
         void check() {
             String sync = state.text("sync");
             boolean isConnected = state.text("connection").equals("connected");
@@ -276,9 +278,7 @@ public final class BackendAlarms implements AlarmSource {
         private String check(DataNode system) {
             String status = system.text("status");
             String id = system.text("name");
-            Matcher parts = KIND_AND_NAME.matcher(id);
-            String subject = (parts.matches() ? "The " + parts.group(1).replace('-', ' ') + " " + parts.group(2) : id)
-                    + " of " + target;
+            String subject = title(id) + " of " + target;
             unknown.told.put(target, id);
             switch (status) {
                 case "unreachable" ->
@@ -307,6 +307,19 @@ public final class BackendAlarms implements AlarmSource {
                         .mendedAt(page()));
             }
             return status;
+        }
+
+        /** A system as people speak of it. */
+        private String title(String system) {
+            Matcher parts = KIND_AND_NAME.matcher(system);
+            if (parts.matches()) {
+                return "The " + parts.group(1).replace('-', ' ') + " " + parts.group(2);
+            }
+            return targets.settings(target)
+                    .map(settings -> settings.backends().get(name))
+                    .map(ConnectionSettings::adapter)
+                    .map(adapter -> "The " + adapter + " system at " + system)
+                    .orElse(system);
         }
 
         private Finding ofSystem(AlarmType type, String id, String text, DataNode system) {
