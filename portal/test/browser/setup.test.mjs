@@ -80,12 +80,13 @@ it(`leads from an empty server to a phone that attaches in ${CLICKS_MAX} clicks`
   assert.ok(clicks >= 15 && clicks <= CLICKS_MAX, `${clicks} clicks`);
 
   assert.match((await attach('208930100000001', OPC)).reason, /MAC failure/);
-  assert.match((await attach('208930100000001', K)).address, /^\d+\./);
   await page.goto(
     new URL('targets/acme?path=/site[site-id=berlin]/device[device-id=camera-1]', await page.evaluate(() => globalThis.document.baseURI))
       .href,
   );
-  await checks(page).getByText('passed').nth(5).waitFor();
+  await checks(page).getByText('The core reports no registration.').waitFor();
+  assert.match((await attach('208930100000001', K)).address, /^\d+\./);
+  await checks(page).getByText('passed').nth(6).waitFor();
   await checks(page).getByText('not known').waitFor({ state: 'detached' }); // when it was last seen
 });
 

@@ -47,6 +47,21 @@ it('shows, prints and exports each view of a site', async () => {
   }
 });
 
+it('draws racks and cables as a topology, and the menu stays where it is', async () => {
+  const page = await portal.signedIn('targets');
+  const start = page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Start' });
+  const before = await start.boundingBox();
+  await page.goto(`${portal.url}/portal/targets/sites?path=/site[name=berlin]`);
+  const topology = page.getByRole('region', { name: 'Topology' });
+  await topology.getByText('In rack1. Connected to mgmtswitch (2), leaf1, leaf2.').first().waitFor();
+  await page.getByRole('link', { name: 'Rack view' }).waitFor();
+  assert.deepEqual(await start.boundingBox(), before);
+  assert.deepEqual(await findings(page, width => portal.picture(page, `topology ${width}`)), []);
+
+  await topology.getByRole('link', { name: 'spine1' }).press('Enter');
+  await page.getByRole('heading', { level: 1, name: 'spine1' }).waitFor();
+});
+
 it('shows an address as taken when somebody else takes it', async () => {
   const page = await portal.signedIn('targets/sites/site/addresses?path=/site[name=berlin]');
   await page.getByText('Block 10.0.0.0/22').waitFor();

@@ -1,5 +1,7 @@
 // A slice at a simulated core, user plane, fabric and base station.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { after, afterEach, before, it } from 'node:test';
 import { findings } from './accessibility.mjs';
 import { Backend } from './backend.mjs';
@@ -44,4 +46,64 @@ it('shows how each of the four parts of a slice is', async () => {
 
   await page.goto(`${portal.url}/portal/targets/works?path=/site[site-id=berlin]/slice[slice-id=robots]`);
   await shows(page, 'User plane', 'not used');
+});
+
+it('draws the site, with the health of each part and a link to it', async () => {
+  const page = await portal.signedIn('targets/works?path=/site[site-id=berlin]');
+  const picture = page.getByRole('region', { name: 'Network' });
+  const box = name => picture.getByRole('listitem').filter({ has: page.getByRole('link', { name }) });
+  await box(/^5G core/)
+    .getByText('in effect')
+    .waitFor();
+  await box(/^5G core/)
+    .getByText('Connected to hall, robots, video.')
+    .waitFor();
+  await box(/^video User plane/)
+    .getByText('not known')
+    .waitFor();
+  await page.getByRole('button', { name: 'Erase SIM keys' }).waitFor();
+  assert.notEqual(await page.getByRole('main').getByRole('button').first().innerText(), 'Erase SIM keys');
+  assert.deepEqual(await findings(page, width => portal.picture(page, `picture of a site ${width}`)), []);
+
+  await picture.getByRole('link', { name: /^video Slice/ }).press('Enter');
+  await page.getByRole('region', { name: 'Top users' }).getByText('Not known').waitFor();
+});
+
+it('shows on the first page what is not measured, and counts a shared user plane once', async () => {
+  const TELEMETRY = '/api/v1/targets/system/data?path=/system/telemetry';
+  const page = await portal.signedIn('');
+  const figure = name => page.getByRole('listitem').filter({ hasText: 'works' }).getByRole('group', { name }).last();
+  await figure('Cells up').getByText('1 not known').waitFor();
+  await figure('Uplink').getByText('No dial measures it.').waitFor();
+
+  const prometheus = createServer((request, response) => {
+    const now = Math.floor(Date.now() / 1000);
+    const series = (enterprise, rate) => ({ metric: { enterprise, site: 'berlin' }, value: [now, rate], values: [[now, rate]] });
+    response.end(
+      JSON.stringify({
+        status: 'success',
+        data: {
+          resultType: request.url.endsWith('range') ? 'matrix' : 'vector',
+          result: [series('works', '12345678'), series('other', '5000000')],
+        },
+      }),
+    );
+  });
+  await once(prometheus.listen(0, '127.0.0.1'), 'listening');
+  const dial = {
+    name: 'up',
+    model: 'aether',
+    path: '/site/slice/measured/uplink',
+    query: 'x',
+    label: [{ name: 'site', from: '/site/site-id' }],
+  };
+  try {
+    await portal.request('PUT', TELEMETRY, { prometheus: { url: `http://127.0.0.1:${prometheus.address().port}` }, dial: [dial] });
+    await page.reload();
+    await figure('Uplink').getByText('12.3 Mbit/s').waitFor();
+    assert.deepEqual(await findings(page, width => portal.picture(page, `figures ${width}`)), []);
+  } finally {
+    await portal.request('DELETE', TELEMETRY);
+    prometheus.close();
+  }
 });

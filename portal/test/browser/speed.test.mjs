@@ -51,6 +51,25 @@ describe('the portal', { skip }, () => {
     assert.ok(bytes < 500_000, `${bytes} bytes`);
   });
 
+  it('shows its first page soon with 10,000 targets', async () => {
+    const large = await Portal.another('');
+    try {
+      const models = [['aether', '2.1.0'], ['fabric', '1.0.0']];
+      for (let first = 0; first < 10_000; first += 500) {
+        const target = Array.from({ length: 500 }, (_, index) => ({ name: `t${first + index}`, model: models[index % 2][0], version: models[index % 2][1] }));
+        await large.request('PATCH', '/api/v1/targets/system/data?path=/system/targets', { target });
+      }
+      const page = await large.signedIn('nowhere', { viewport: { width: 1280, height: 860 } });
+      say('first page with 10,000 targets, ms', await median(() => time(async () => {
+        await page.goto(`${large.url}/portal/`);
+        await page.getByRole('link', { name: 'All 5,000' }).first().waitFor();
+      })));
+      await page.context().close();
+    } finally {
+      await large.stop();
+    }
+  });
+
   it('shows what somebody else changes', async () => {
     const path = '/api/v1/targets/acme/data?path=/traffic-class[traffic-class-id=video]';
     const page = await portal.signedIn('targets/acme?path=/traffic-class[traffic-class-id=video]');

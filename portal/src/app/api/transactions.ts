@@ -22,6 +22,11 @@ export class Transactions {
     return this.http.get(url('/api/v1/transactions/{index}', { index }), undefined, signal);
   }
 
+  /** Fails as `too-long` for one with many edits. */
+  async getIfSmall(index: number, signal?: AbortSignal): Promise<Transaction> {
+    return (await this.http.send<Transaction>('GET', url('/api/v1/transactions/{index}', { index }), { signal, bytesMax: 100_000 })).body;
+  }
+
   /** Which rules these changes would break if they were made now, together with those of the change set that `view` names. */
   async check(operations: Operation[], view: Query, signal?: AbortSignal): Promise<Violation[]> {
     if (!operations.length) return [];

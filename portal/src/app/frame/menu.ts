@@ -24,7 +24,7 @@ interface Section {
   lists: MainList[];
 }
 
-/** Where one can go: the main lists of the target that was looked at last, then what operators need. */
+/** Where one can go: what operators need, always in the same place, and beside it the main lists of the target that was looked at last. */
 @Component({
   selector: 'tt-menu',
   imports: [Icon, RouterLink, RouterLinkActive],
@@ -57,6 +57,7 @@ export class Menu {
   );
 
   protected readonly target = computed(() => this.place.at()?.target);
+  protected readonly hasTarget = computed(() => (this.target() ?? SYSTEM) !== SYSTEM && !this.model.error());
   private readonly model = resource({
     params: () => this.target(),
     loader: async ({ params: target, abortSignal }) => {

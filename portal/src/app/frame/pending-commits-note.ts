@@ -39,7 +39,7 @@ const DAY_SECONDS = 86_400;
           }}</tt-pill>
           <span class="grow">
             @if (commit.transaction) {
-              <a [routerLink]="['/history', commit.transaction]">Change {{ commit.transaction }}</a>
+              <a [routerLink]="['/history', commit.transaction]">A change</a>
             } @else {
               A commit
             }

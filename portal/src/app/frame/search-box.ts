@@ -40,7 +40,7 @@ const OTHERS_MAX = 4;
         @if (changes().length) {
           <mat-optgroup label="History">
             @for (change of changes(); track change.transaction) {
-              <mat-option [value]="{ link: ['/history', change.transaction] }">{{ change.comment }} <span class="soft small">Change {{ change.transaction }} by {{ change.principal }}</span></mat-option>
+              <mat-option [value]="{ link: ['/history', change.transaction] }">{{ change.comment }} <span class="soft small">Changed by {{ change.principal }}</span></mat-option>
             }
           </mat-optgroup>
         }

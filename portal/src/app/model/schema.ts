@@ -8,7 +8,29 @@ export interface Condition {
 
 export type Kind = 'container' | 'list' | 'leaf' | 'leaf-list' | 'choice' | 'anydata';
 
-export type HintIcon = 'place' | 'flow' | 'group' | 'device' | 'card' | 'antenna' | 'application' | 'template' | 'gauge';
+// prettier-ignore
+export type HintIcon =
+  | 'place' | 'flow' | 'group' | 'device' | 'card' | 'antenna' | 'application' | 'template' | 'gauge' | 'cabinet' | 'server' | 'switch' | 'cable'
+  | 'network' | 'address' | 'cluster' | 'package' | 'layers' | 'repository' | 'steps' | 'building' | 'hub' | 'router';
+
+/** `yang/system/1.0.0/trimtab-views.yang` describes each member, here and in the parts of a picture. */
+export interface HealthRule {
+  title: string;
+  leaf: string;
+  value: string;
+  tone: 'good' | 'waiting' | 'bad' | 'neutral' | 'unused';
+}
+
+export interface PicturePart {
+  path: string;
+  from?: string[];
+  to?: string[];
+  unless?: string;
+  in?: string;
+  detail?: string;
+  system?: string;
+  shape?: 'box' | 'setting' | 'frame' | 'line';
+}
 
 /** A field of a guide. `yang/system/1.0.0/trimtab-guides.yang` describes each member. */
 export interface Question {
@@ -55,6 +77,13 @@ export interface Hint {
   /** What a duplicate of an entry leaves out. */
   'copy-without'?: string[];
   guide?: Guide;
+  /** These show how a target is; `trimtab-views.yang` describes them. */
+  health?: HealthRule[];
+  figure?: { title: string; path: string }[];
+  graph?: boolean;
+  picture?: { title: string; part?: PicturePart[] };
+  grid?: { list: string; inner: string; detail: string };
+  top?: { title: string; through: string[]; filter?: string; by: string };
   /** Of a container of state: the checks that it reports. */
   check?: { name: string; title: string }[];
   /** Of the root: the lists whose guides lead through an empty target, and the adapter that it gets. */

@@ -1,5 +1,5 @@
 import { isAbbreviation, label, withoutModule } from './names';
-import { Schema } from './schema';
+import { isState, Schema } from './schema';
 
 /** The two forms of a value: as JSON, and as the text that people type and read. */
 
@@ -138,8 +138,16 @@ export function shown(value: unknown, schema: Schema): string {
   if (Array.isArray(value)) return value.map(item => shown(item, schema.items ?? {})).join(', ');
   if (typeof value === 'boolean') return value ? 'Yes' : 'No';
   if (schema.enum) return enumText(String(value));
+  if (schema['x-yang-typedef'] === 'date-and-time') return timeText(String(value));
   const text = schema['x-yang-base'] ? withoutModule(String(value)) : toText(value);
-  return schema['x-hint']?.['units-of'] ? boundText(text, schema['x-yang-units']) : withUnit(text, schema['x-yang-units']);
+  return schema['x-hint']?.['units-of'] ? boundText(text, schema['x-yang-units']) : withUnit(text, schema['x-yang-units'], isState(schema));
+}
+
+const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+
+/** A time of RFC 3339 in the reader's zone and habits; any other text as it is. */
+export function timeText(text: string): string {
+  return /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)$/.test(text) && Date.parse(text) ? TIME.format(Date.parse(text)) : text;
 }
 
 /** A bound is stored as a decimal, and only a form knows its unit: 50000000.0 is 50M, as it was typed. */
@@ -154,7 +162,7 @@ export function enumText(name: string): string {
   return /^[a-z]+([-_][a-z]+)*$/i.test(name) && name.length > 3 ? label(name) : name;
 }
 
-const STEPS = ['', 'k', 'M', 'G', 'T'];
+const STEPS = ['', 'k', 'M', 'G', 'T', 'P', 'E'];
 
 /** Units that people write short, and those of them that are counted in thousands. */
 const SHORT: [RegExp, string, boolean][] = [
@@ -174,19 +182,15 @@ export function unscaled(text: string, schema: Schema): string {
   return Number.isSafeInteger(value) ? String(value) : text;
 }
 
-/** 200000000 "bits per second" is 200 Mbit/s; nothing is rounded. */
-function withUnit(text: string, unit = ''): string {
+/** 200000000 "bits per second" is 200 Mbit/s. Three digits of a measurement are enough; a setting keeps all that a number can hold. */
+function withUnit(text: string, unit = '', isMeasured = false): string {
   const [, short, isScaled] = SHORT.find(([pattern]) => pattern.test(unit)) ?? [undefined, unit, false];
-  if (!isScaled || !/^\d{1,15}$/.test(text)) return `${text} ${short}`.trim();
-  return scaled(Number(text)).join(' ') + short;
+  if (!isScaled || !/^\d{1,20}$/.test(text)) return `${text} ${short}`.trim();
+  const isRounded = isMeasured || text.length > 15;
+  return (isRounded && !isMeasured ? 'about ' : '') + scaled(Number(Number(text).toPrecision(isRounded ? 3 : 15))).join(' ') + short;
 }
 
 function scaled(whole: number): [number, string] {
-  let value = whole;
-  let step = 0;
-  while (value >= 1000 && value % 10 === 0 && step < STEPS.length - 1) {
-    value /= 1000;
-    step++;
-  }
-  return [value, STEPS[step]];
+  const step = Math.floor((whole.toFixed().length - 1) / 3);
+  return [Number((whole / 1000 ** step).toPrecision(15)), STEPS[step]];
 }

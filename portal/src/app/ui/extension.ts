@@ -59,6 +59,7 @@ export interface Importer extends View {
 /** A place for cards on a general page. */
 export type Slot =
   | 'start' // below what waits; no inputs
+  | 'figure' // the sum of a measured leaf; inputs `target`, `title`, and `path` as text
   | 'node-top' // inputs `target` and `path`
   | 'node-values' // above a node's values; the same inputs
   | 'field' // below a field, for administrators; input `spot`

@@ -1,5 +1,6 @@
 import { Component, computed, input } from '@angular/core';
-import { State, Sync as SyncState } from '../api/targets';
+import { State, Sync as SyncState, SystemState } from '../api/targets';
+import { NOT_KNOWN } from '../model/health';
 import { Pill, Tone } from './pill';
 
 export const SYNC_WORDS: Record<SyncState, { tone: Tone; text: string }> = {
@@ -14,6 +15,20 @@ export const SYNC_WORDS: Record<SyncState, { tone: Tone; text: string }> = {
 };
 
 const PARTLY = { tone: 'waiting' as Tone, text: 'partly in effect' };
+
+/** Also for the two further words of the overview. */
+export function syncWord(sync = 'unknown'): { tone: Tone; text: string } {
+  return sync === 'partly-in-effect' ? PARTLY : (SYNC_WORDS[sync as SyncState] ?? NOT_KNOWN);
+}
+
+/** Of a system behind an adapter. */
+export const SYSTEM_WORDS: Record<NonNullable<SystemState['status']>, { tone: Tone; text: string }> = {
+  'in-sync': { tone: 'good', text: 'in effect' },
+  'not-verified': { tone: 'neutral', text: 'sent, not verified' },
+  waiting: { tone: 'waiting', text: 'being applied' },
+  refused: { tone: 'bad', text: 'refused' },
+  unreachable: { tone: 'bad', text: 'does not answer' },
+};
 
 /** Whether the configuration of a target is in effect. */
 @Component({

@@ -15,13 +15,14 @@ import { Outcome } from '@portal/ui/outcome';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
+import { ChangeTitle } from '@portal/ui/change-title';
 import { MODE } from './words';
 import { Loop, LoopsApi } from './loops-api';
 
 /** One loop: what waits for a reviewer, what holds it back, and what it did. */
 @Component({
   selector: 'tt-loop',
-  imports: [Ago, EditsTable, EffectsNote, Outcome, Pill, ProblemNote, RouterLink],
+  imports: [Ago, ChangeTitle, EditsTable, EffectsNote, Outcome, Pill, ProblemNote, RouterLink],
   templateUrl: './loop.html',
   styles:
     '.card, tt-problem { margin-top: 16px; } section { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; overflow-wrap: anywhere; }',

@@ -1,8 +1,6 @@
-import { Component, computed, inject, input, resource } from '@angular/core';
+import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { Dial, Telemetry } from './telemetry-api';
-import { chart } from './chart';
-import { label } from '@portal/model/names';
-import { parsePath } from '@portal/model/path';
+import { chart, PERIODS } from './chart';
 import { shown } from '@portal/model/values';
 import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
@@ -10,7 +8,7 @@ import { refresh } from '@portal/ui/refresh';
 
 const HISTORY_PACE = 30_000;
 
-/** One measurement: its value against its setting, and its last hour. */
+/** One measurement: its value against its setting, and its past. */
 @Component({
   selector: 'tt-dial-card',
   imports: [Pill],
@@ -19,6 +17,12 @@ const HISTORY_PACE = 30_000;
       <h2 class="grow">{{ name() }}</h2>
       @if (dial().status !== 'ok') {
         <tt-pill tone="bad">{{ dial().status === 'failed' ? 'its query fails' : 'Prometheus does not answer' }}</tt-pill>
+      } @else {
+        <select #choice class="soft small" [attr.aria-label]="'Period of ' + name()" (change)="period.set(periods[choice.selectedIndex])">
+          @for (one of periods; track one.name) {
+            <option>{{ one.name }}</option>
+          }
+        </select>
       }
     </div>
     <p>
@@ -35,15 +39,16 @@ const HISTORY_PACE = 30_000;
         viewBox="0 0 100 100"
         preserveAspectRatio="none"
         role="img"
-        [attr.aria-label]="name() + ' in the last hour, at most ' + text(drawn.peak)"
+        [attr.aria-label]="name() + ' in the ' + period().name.toLowerCase() + ', at most ' + text(drawn.peak)"
       >
+        <path class="area" [attr.d]="drawn.area" />
         @if (drawn.limit !== undefined) {
           <path class="limit" [attr.d]="'M0 ' + drawn.limit + 'H100'" />
         }
         <path [attr.d]="drawn.line" />
       </svg>
       <div class="row soft axis">
-        <span class="grow">an hour ago</span><span class="grow">peak {{ text(drawn.peak) }}</span
+        <span class="grow">{{ period().start }}</span><span class="grow">peak {{ text(drawn.peak) }}</span
         ><span>now</span>
       </div>
     }
@@ -72,6 +77,15 @@ const HISTORY_PACE = 30_000;
       stroke-linecap: round;
       vector-effect: non-scaling-stroke;
     }
+    select {
+      border: 0;
+      background: var(--surface);
+      font-family: inherit;
+    }
+    .area {
+      fill: var(--accent-soft);
+      stroke: none;
+    }
     .limit {
       stroke: var(--bad);
       stroke-width: 1;
@@ -86,19 +100,23 @@ export class DialCard {
   private readonly api = inject(Telemetry);
   readonly target = input.required<string>();
   readonly dial = input.required<Dial>();
+  readonly name = input.required<string>();
 
+  protected readonly periods = PERIODS;
+  protected readonly period = signal(PERIODS[0]);
   private readonly path = computed(() => this.dial().path);
   private readonly isReadable = computed(() => this.dial().status === 'ok');
-  protected readonly name = computed(() => label(parsePath(this.path()).at(-1)!.name));
   private readonly history = resource({
-    params: () => (this.isReadable() ? { target: this.target(), path: this.path() } : undefined),
-    loader: ({ params: { target, path }, abortSignal }) => this.api.lastHour(target, path, abortSignal),
+    params: () => (this.isReadable() ? { target: this.target(), path: this.path(), minutes: this.period().minutes } : undefined),
+    loader: ({ params: { target, ...query }, abortSignal }) => this.api.history(target, query, abortSignal),
   });
-  private readonly points = latest(this.history, () => this.target() + this.path());
+  private readonly past = latest(this.history, () => this.target() + this.path() + this.period().name);
   protected readonly drawn = computed(() => {
-    const points = this.points();
+    const { points, time } = this.past() ?? {};
     const limit = Number(this.dial().setting?.value);
-    return points?.length && this.isReadable() ? chart(points, Number.isFinite(limit) ? limit : undefined) : undefined;
+    return points?.length && this.isReadable()
+      ? chart(points, Number.isFinite(limit) ? limit : undefined, this.period().minutes, time)
+      : undefined;
   });
   protected readonly age = computed(() => {
     const { age } = this.dial();

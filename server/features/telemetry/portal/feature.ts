@@ -6,6 +6,7 @@ export const FEATURE: Extension = {
   ],
   cards: [
     { slot: 'node-values', load: () => import('./dial-cards').then(m => m.DialCards) },
+    { slot: 'figure', load: () => import('./dial-sum').then(m => m.DialSum) },
     { slot: 'field', at: '/system/telemetry/dial/query', load: () => import('./dial-preview').then(m => m.DialPreview) },
     { slot: 'transaction', load: () => import('./timeline-card').then(m => m.TimelineCard) },
   ],

@@ -2,10 +2,10 @@ import { inject, Injectable } from '@angular/core';
 import { Basket } from '@portal/api/basket';
 import { Operation } from '@portal/api/change-sets';
 import { Http } from '@portal/api/http';
-import { AnswerOf, url } from '@portal/api/url';
+import { AnswerOf, QueryOf, url } from '@portal/api/url';
 
 export type Dial = AnswerOf<'/api/v1/targets/{target}/dials', 'get'>['dials'][number];
-export type Point = AnswerOf<'/api/v1/targets/{target}/dials/history', 'get'>['points'][number];
+type History = '/api/v1/targets/{target}/dials/history';
 export type Preview = AnswerOf<'/api/v1/dials/{name}/preview', 'post'>;
 export type Timeline = AnswerOf<'/api/v1/transactions/{index}/timeline', 'get'>;
 
@@ -20,8 +20,11 @@ export class Telemetry {
     return (await this.http.get(url('/api/v1/targets/{target}/dials', { target }), { path, lists: false }, signal)).dials;
   }
 
-  async lastHour(target: string, path: string, signal?: AbortSignal): Promise<Point[]> {
-    return (await this.http.get(url('/api/v1/targets/{target}/dials/history', { target }), { path }, signal)).points;
+  /** With the `time` of the answer by the server's clock. */
+  async history(target: string, query: QueryOf<History, 'get'>, signal?: AbortSignal) {
+    const history = url('/api/v1/targets/{target}/dials/history', { target });
+    const { body, headers } = await this.http.send<AnswerOf<History, 'get'>>('GET', history, { query, signal });
+    return { ...body, time: Date.parse(headers.get('Date') ?? '') || Date.now() };
   }
 
   /** Runs the query of a dial as the basket and these operations would leave it. */

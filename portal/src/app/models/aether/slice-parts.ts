@@ -7,14 +7,11 @@ import { latest } from '../../ui/latest';
 import { Pill, Tone } from '../../ui/pill';
 import { refresh } from '../../ui/refresh';
 import { renewal } from '../../ui/renewal';
+import { SYSTEM_WORDS } from '../../ui/sync';
 import { Part, partsOf, Site, Slice } from './parts';
 
 const WORDS: Record<Part['status'], { tone: Tone; text: string }> = {
-  'in-sync': { tone: 'good', text: 'in effect' },
-  'not-verified': { tone: 'neutral', text: 'sent, not verified' },
-  waiting: { tone: 'waiting', text: 'being applied' },
-  refused: { tone: 'bad', text: 'refused' },
-  unreachable: { tone: 'bad', text: 'does not answer' },
+  ...SYSTEM_WORDS,
   'not-sent': { tone: 'waiting', text: 'not sent' },
   unused: { tone: 'neutral', text: 'not used' },
 };

@@ -26,6 +26,10 @@ import { remarksAbout } from '../../ui/accounting';
 import { RemarksCard } from '../../ui/remarks-card';
 import { TargetSync } from '../../ui/target-sync';
 import { PastNote, viewOfPage } from '../../ui/view';
+import { Grid } from '../../network/grid';
+import { Picture } from '../../network/picture';
+import { Ranking } from '../../network/ranking';
+import { TargetFigures } from '../../network/target-figures';
 import { BeginCard } from './begin-card';
 import { ChecklistCard } from './checklist-card';
 import { FlowSide } from './flow-side';
@@ -37,7 +41,7 @@ import { OwnerNote } from './owner-note';
 /** What is at one place that is no list: its values, and its lists with their first entries. */
 @Component({
   selector: 'tt-node-page',
-  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, FlowSide, OwnerNote, Icon, PartCard, PastNote, Pill, ProblemNote, RemarksCard, RouterLink, SubListCard, TargetSync, UsedBy],
+  imports: [ActionButtons, BeginCard, Cards, ChecklistCard, Crumbs, FlowSide, Grid, Icon, OwnerNote, PartCard, PastNote, Picture, Pill, ProblemNote, Ranking, RemarksCard, RouterLink, SubListCard, TargetFigures, TargetSync, UsedBy],
   templateUrl: './node-page.html',
   styleUrl: './node-page.scss',
 })

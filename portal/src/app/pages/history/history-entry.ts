@@ -8,14 +8,15 @@ import { Ago } from '../../ui/ago';
 import { EditsTable } from '../../ui/edits-table';
 import { Outcome } from '../../ui/outcome';
 import { ProblemNote } from '../../ui/problem-note';
+import { ChangeTitle } from '../../ui/change-title';
 
 /** One change in the history; what it changed is read when somebody wants to see it. */
 @Component({
   selector: 'tt-history-entry',
-  imports: [Ago, EditsTable, Outcome, ProblemNote, RouterLink],
+  imports: [Ago, ChangeTitle, EditsTable, Outcome, ProblemNote, RouterLink],
   template: `
     <div class="row">
-      <h2><a [routerLink]="['/history', transaction().transaction]">{{ transaction().comment || 'Change ' + transaction().transaction }}</a></h2>
+      <h2><a [routerLink]="['/history', transaction().transaction]"><tt-change-title [transaction]="transaction()" /></a></h2>
       <div class="grow"></div>
       <tt-outcome [transaction]="transaction()" />
     </div>

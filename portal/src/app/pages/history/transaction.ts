@@ -14,12 +14,13 @@ import { Outcome } from '../../ui/outcome';
 import { Pill } from '../../ui/pill';
 import { ProblemNote } from '../../ui/problem-note';
 import { renewal } from '../../ui/renewal';
+import { ChangeTitle } from '../../ui/change-title';
 import { UndoCard } from './undo-card';
 
 /** One committed change: what it changed, and what each backend says of it, as it happens. */
 @Component({
   selector: 'tt-transaction',
-  imports: [Ago, Cards, EditsTable, Icon, Outcome, Pill, ProblemNote, RouterLink, UndoCard],
+  imports: [Ago, Cards, ChangeTitle, EditsTable, Icon, Outcome, Pill, ProblemNote, RouterLink, UndoCard],
   templateUrl: './transaction.html',
   styles: 'tt-problem, .card { margin-top: 16px; } section { display: grid; gap: 8px; }',
 })

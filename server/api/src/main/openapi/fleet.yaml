@@ -24,6 +24,53 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/Rows'}}
             text/csv: {schema: {type: string}}
+  /api/v1/overview:
+    get:
+      operationId: getOverview
+      x-right: known
+      tags: [targets]
+      summary: Count the targets, and what is in them, by health
+      description: Counts only what you may read, from the state that was reported last. The hints of a model name its figures.
+      parameters:
+        - {name: target, in: query, description: Only this target., schema: {type: string}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The kinds of targets; those with figures first.
+          content:
+            application/json:
+              schema:
+                title: Overview
+                type: object
+                required: [kinds]
+                properties:
+                  kinds:
+                    type: array
+                    items:
+                      title: TargetKind
+                      type: object
+                      required: [model, count, sync, figures, targets]
+                      properties:
+                        model: {type: string}
+                        name: {type: string, description: 'What hints call such targets, such as Enterprises.'}
+                        count: {type: integer}
+                        sync:
+                          description: How many targets have each `sync` of the list below.
+                          type: object
+                          additionalProperties: {type: integer}
+                        figures: {type: array, description: Of all its targets together., items: {$ref: '#/components/schemas/Figure'}}
+                        targets:
+                          description: At most 8, by name. Those that are not in sync are chosen first.
+                          type: array
+                          items:
+                            title: TargetFigures
+                            type: object
+                            required: [name, sync, figures]
+                            properties:
+                              name: {type: string}
+                              description: {type: string}
+                              sync: {type: string, description: 'Its `state.sync`, `partly-in-effect`, or `unknown` if you may not read that.'}
+                              figures: {type: array, items: {$ref: '#/components/schemas/Figure'}}
   /api/v1/target-imports:
     post:
       operationId: addTargets
@@ -61,6 +108,25 @@ paths:
 
 components:
   schemas:
+    Figure:
+      type: object
+      required: [title, path]
+      properties:
+        title: {type: string}
+        path: {type: string, description: 'A list, or a leaf whose sum the history of dials has.'}
+        unknown: {type: integer, description: 'Of a list: its entries whose health is not known.'}
+        uncounted: {type: integer, description: 'Of a list: the targets whose entries are not known, or hidden from you.'}
+        counts:
+          description: 'Of a list: its entries by health.'
+          type: array
+          items:
+            title: HealthCount
+            type: object
+            required: [title, tone, count]
+            properties:
+              title: {type: string}
+              tone: {type: string, enum: [good, waiting, bad, neutral, unused]}
+              count: {type: integer}
     Rows:
       type: object
       required: [columns, rows]

@@ -571,7 +571,7 @@ paths:
         - name: q
           in: query
           required: true
-          description: The text; capitals do not matter.
+          description: The text; capitals do not matter. An IP or MAC address is also found in the state that was reported last.
           schema: {type: string, minLength: 1, maxLength: 200}
         - name: target
           in: query

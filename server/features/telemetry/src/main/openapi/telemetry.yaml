@@ -151,6 +151,7 @@ paths:
       summary: Read the past of one measurement
       parameters:
         - {name: path, in: query, required: true, description: The leaf., schema: {type: string}}
+        - {name: sum, in: query, description: 'Add up the instances that you may read; the path may leave keys out. Instances with the same labels count once.', schema: {type: boolean, default: false}}
         - {name: minutes, in: query, description: How far back., schema: {type: integer, minimum: 1, maximum: 10080, default: 60}}
       responses:
         <<: *read-one
@@ -164,6 +165,7 @@ paths:
                 required: [path, points]
                 properties:
                   path: {type: string}
+                  units: {type: string}
                   points:
                     type: array
                     items:

@@ -75,8 +75,9 @@ final class DemoCommand implements Callable<Integer> {
     static final class StageNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return List.of("network change device rights alarm loop slice filter rollout site recovery phone service"
-                            .split(" ", -1))
+            return List.of(
+                            "network change device rights alarm loop slice filter rollout site recovery phone service overview"
+                                    .split(" ", -1))
                     .iterator();
         }
     }

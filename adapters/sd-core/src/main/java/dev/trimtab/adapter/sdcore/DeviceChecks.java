@@ -88,10 +88,31 @@ final class DeviceChecks {
         } else if (!subscriber.path(Subscribers.SERVED).asBoolean()) {
             checks.fail("core", "The core does not serve this subscriber yet.", service);
         }
+        checkAttached(subscriber, checks);
         if (subscriber.has("last-connected")) {
             checks.json.put("last-seen", subscriber.path("last-connected").asText());
         }
         return checks.json;
+    }
+
+    /** A core tells who is registered, but not whom it has rejected. So only an attach shows that the card in the device has the right keys. */
+    private static void checkAttached(JsonNode subscriber, Checks checks) {
+        String connected = subscriber.path("connected").asText();
+        if (connected.equals("Yes") || connected.equals("Idle")) {
+            return;
+        }
+        if (!checks.json.path("ready").asBoolean()) {
+            checks.skip("attached");
+        } else {
+            checks.doubt(
+                    "attached",
+                    connected.isEmpty()
+                            ? subscriber.path(Subscribers.REASON).asText("The core does not say who is attached.")
+                            : "The core reports no registration. It does not tell whether the device has tried, or why it was rejected.");
+        }
+        if (!checks.json.findValuesAsText("name").contains("keys")) {
+            checks.doubt("keys", "Only an attach shows whether the card in the device has the same keys as the core.");
+        }
     }
 
     private static boolean checkCard(ConfigNode device, @Nullable ConfigNode card, Checks checks) {
@@ -157,6 +178,15 @@ final class DeviceChecks {
 
         void add(String name, String result, String text, Path mend) {
             entry(name, result).put("text", text).put("mend", mend.toString());
+        }
+
+        /** What only the device can show does not make it less ready. */
+        void doubt(String name, String text) {
+            json.withArrayProperty("check")
+                    .addObject()
+                    .put("name", name)
+                    .put("result", "unknown")
+                    .put("text", text);
         }
 
         void skip(String name) {

@@ -53,9 +53,22 @@ class DeviceChecksTest extends KeysFixture {
 
         watch();
 
-        await().until(() -> readiness().toString().equals("{\"ready\":true}"));
+        await().until(() -> readiness().path("ready").asBoolean());
         core.stop();
         await().until(() -> readiness().at("/check/0/result").asText().equals("unknown"));
+    }
+
+    @Test
+    void keysPassOnlyWhenTheDeviceHasAttachedWithThem() throws BackendException {
+        apply();
+        watch();
+        await().until(() -> readiness().path("ready").asBoolean());
+
+        assertThat(readiness().findValuesAsText("name")).containsExactly("attached", "keys");
+        assertThat(readiness().findValuesAsText("result")).containsOnly("unknown");
+
+        assertThat(attach()).isInstanceOf(Attachment.Session.class);
+        await().until(() -> !readiness().has("check"));
     }
 
     private JsonNode readiness() {

@@ -23,6 +23,7 @@ import dev.trimtab.api.rest.model.MigrationResource;
 import dev.trimtab.api.rest.model.ModelEntryResource;
 import dev.trimtab.api.rest.model.ModelResource;
 import dev.trimtab.api.rest.node.NodeUrls;
+import dev.trimtab.api.rest.overview.OverviewResource;
 import dev.trimtab.api.rest.target.AccountingResource;
 import dev.trimtab.api.rest.target.AuthorityResource;
 import dev.trimtab.api.rest.target.DriftResource;
@@ -49,6 +50,7 @@ import dev.trimtab.contract.server.ServerApi;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.transactions.TransactionsApi;
 import dev.trimtab.contract.workflows.WorkflowsApi;
+import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Health;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import io.javalin.http.Handler;
@@ -202,6 +204,8 @@ final class CoreRoutes {
         routes.answer(TargetsApi.SEARCH, find::search);
         routes.handle(
                 FleetApi.ASK_TARGETS, new QuestionResource(services.kernel().reads())::get);
+        ReadService reads = services.kernel().reads();
+        routes.answer(FleetApi.GET_OVERVIEW, new OverviewResource(reads, new Hints(reads))::get);
         var picks = new PickResource(api.configurations(), services.picks());
         var forms = new FormResource(services.changeSets(), services.kernel().transactions(), picks);
         routes.answer(TargetsApi.GET_PICK_LIST, picks::get);

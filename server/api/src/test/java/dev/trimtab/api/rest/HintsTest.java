@@ -131,11 +131,13 @@ final class HintsTest {
         try (var file = HintsTest.class.getResourceAsStream(hints)) {
             for (JsonNode hint : RestFixture.JSON.readTree(file)) {
                 String path = hint.get("path").asText();
-                Stream.of(hint.path("column"), hint.path("first"))
-                        .flatMap(JsonNode::valueStream)
+                Stream.concat(
+                                hint.path("health").findValues("leaf").stream(),
+                                Stream.of(hint.path("column"), hint.path("first"))
+                                        .flatMap(JsonNode::valueStream))
                         .map(member -> path + "/" + member.asText())
                         .forEach(member -> PathResolver.schemaNode(model, Path.parse(member)));
-                assertThat(PathResolver.schemaNode(model, Path.parse(path)).config())
+                assertThat(PathResolver.schemaNode(model, Path.parse(path)).config() || hint.has("health"))
                         .as(path)
                         .isTrue();
             }

@@ -28,12 +28,14 @@ final class TargetSearch {
 
     private final VisibleTarget target;
     private final Hits hits;
+    private final Content content;
     private final long end;
     private int looks;
     private boolean isLate;
 
     /** @param end the time on the system's clock of nanoseconds when the search gives up */
-    TargetSearch(VisibleTarget target, Hits hits, long end) {
+    TargetSearch(VisibleTarget target, Hits hits, Content content, long end) {
+        this.content = content;
         this.target = target;
         this.hits = hits;
         this.end = end;
@@ -67,7 +69,7 @@ final class TargetSearch {
         SchemaNode root = target.model().root();
         var top = new Place(null, root, null, target.visibility().seesAllOf(Path.ROOT));
         target.view()
-                .read(YangInstanceIdentifier.of(), Content.CONFIG)
+                .read(YangInstanceIdentifier.of(), content)
                 .ifPresent(node -> members(top, (DataContainerNode) node));
         return !isLate;
     }

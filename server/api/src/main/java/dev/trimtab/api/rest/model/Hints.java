@@ -44,7 +44,7 @@ public final class Hints {
     }
 
     /** By the paths of their nodes. */
-    Map<String, ObjectNode> of(LoadedModel model) {
+    public Map<String, ObjectNode> of(LoadedModel model) {
         Map<String, ObjectNode> hints = new HashMap<>();
         broughtBy(model.id()).forEach(hint -> put((ObjectNode) hint, hints));
         reads.hints(model.id().name()).forEach(hint -> put((ObjectNode) Json.read(hint), hints));

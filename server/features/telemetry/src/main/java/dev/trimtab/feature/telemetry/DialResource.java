@@ -13,6 +13,7 @@ import dev.trimtab.contract.telemetry.DialPointDto;
 import dev.trimtab.contract.telemetry.DialSettingDto;
 import dev.trimtab.contract.telemetry.DialsDto;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.feature.telemetry.dial.Dials;
@@ -67,11 +68,17 @@ record DialResource(ReadService reads, Dials dials) {
 
     DialHistoryDto history(Call<?> call) {
         VisibleTarget target = target(call);
-        Path leaf = target.resolve(call.query().path("path")).path();
+        Path asked = call.query().path("path");
+        Path leaf =
+                call.query().truth("sum", false) ? asked : target.resolve(asked).path();
         Duration span = Duration.ofMinutes(call.query().number("minutes", 1, MINUTES_MAX, 60));
         return new DialHistoryDto(
-                leaf.toString(),
-                each(dials.history(target, leaf, span), point -> new DialPointDto(point.time(), point.value())));
+                        leaf.toString(),
+                        each(dials.history(target, leaf, span), point -> new DialPointDto(point.time(), point.value())))
+                .withUnits(new RulePattern(leaf)
+                        .in(target.model())
+                        .flatMap(node -> node.type().definition().getUnits())
+                        .orElse(null));
     }
 
     private VisibleTarget target(Call<?> call) {

@@ -38,7 +38,7 @@ record Dial(
                 leaf.labelNames().stream().map(label -> label + "!=\"\"").collect(Collectors.joining(",")));
     }
 
-    /** The query for one instance. Its labels' values are string literals, whatever they contain: JSON's escapes are PromQL's too. */
+    /** The query for the instances with these labels. Its labels' values are string literals, whatever they contain: JSON's escapes are PromQL's too. */
     String queryFor(Map<String, String> labels) {
         return query.replace(
                 LABELS,

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -159,38 +160,45 @@ public final class Dials implements AutoCloseable {
     }
 
     /**
-     * About {@value #POINTS} values of one instance, up to now. Prometheus is asked for them.
+     * About {@value #POINTS} values of a leaf, up to now. Prometheus is asked for them.
+     *
+     * @param leaf where it leaves keys out, the instances that the reader sees are added up; those with the same labels count once
      *
      * @throws FailureException with {@code NotFound} if the leaf is no dial or is hidden, {@code Unavailable} if Prometheus does not answer
      */
     public List<Point> history(VisibleTarget target, Path leaf, Duration span) {
         for (Dial dial : of(target).toList()) {
-            Optional<LabelledLeaf.Labelled> instance = instances(dial, target, leaf)
-                    .filter(one -> one.path().equals(leaf))
-                    .findFirst();
-            if (instance.isPresent()) {
-                return history(dial, instance.get().labels(), span);
+            Set<Map<String, String>> labels = instances(dial, target, leaf)
+                    .filter(one -> new RulePattern(leaf).matches(one.path()))
+                    .map(LabelledLeaf.Labelled::labels)
+                    .collect(Collectors.toSet());
+            if (!labels.isEmpty()) {
+                return history(dial, labels, span);
             }
         }
         throw new Failure.NotFound("there is no dial at " + leaf).asException();
     }
 
-    private List<Point> history(Dial dial, Map<String, String> labels, Duration span) {
+    private List<Point> history(Dial dial, Set<Map<String, String>> instances, Duration span) {
         if (!histories.tryAcquire()) {
             throw new Failure.Throttled("too many histories are being read", Duration.ofSeconds(1)).asException();
         }
         try {
             Instant now = clock.instant();
             Duration step = Duration.ofSeconds(Math.max(1, span.toSeconds() / POINTS));
-            return prometheus
-                    .range(section.in(targets).server(), dial.queryFor(labels), now.minus(span), now, step)
+            Map<String, String> common = new TreeMap<>(instances.iterator().next());
+            instances.forEach(labels -> common.entrySet().retainAll(labels.entrySet()));
+            Map<Instant, Double> sums = new TreeMap<>();
+            prometheus
+                    .range(section.in(targets).server(), dial.queryFor(common), now.minus(span), now, step)
                     .valueStream()
-                    .filter(series -> dial.identify(series).equals(labels))
+                    .filter(series -> instances.contains(dial.identify(series)))
                     .flatMap(series -> series.path("values").valueStream())
-                    .filter(pair -> Reading.number(pair).isPresent())
-                    .map(pair -> new Point(
-                            Instant.ofEpochSecond(pair.path(0).asLong()),
-                            Reading.number(pair).orElseThrow()))
+                    .forEach(pair -> Reading.number(pair)
+                            .ifPresent(value -> sums.merge(
+                                    Instant.ofEpochSecond(pair.path(0).asLong()), value, Double::sum)));
+            return sums.entrySet().stream()
+                    .map(sum -> new Point(sum.getKey(), sum.getValue()))
                     .toList();
         } catch (Prometheus.QueryException e) {
             throw (e.isOfQuery()

@@ -1,0 +1,111 @@
+import { Component, computed, input } from '@angular/core';
+import { RouterLink } from '@angular/router';
+import { Kind } from '../../api/overview';
+import { Figures } from '../../network/figures';
+import { Shares } from '../../network/shares';
+import { Pill } from '../../ui/pill';
+import { syncWord } from '../../ui/sync';
+
+/** The targets on the first page: a card for each one that has figures, and one for each other kind. */
+@Component({
+  selector: 'tt-network-section',
+  imports: [Figures, Pill, RouterLink, Shares],
+  template: `
+    @for (kind of withFigures(); track $index) {
+      <h2>{{ kind.name }}</h2>
+      <ul class="figures" [class.narrow]="kind.figures.length < 3">
+        @if (kind.count > kind.targets.length) {
+          <li class="card">
+            <h3>
+              <a routerLink="/targets">All {{ kind.count.toLocaleString('en') }}</a>
+            </h3>
+            <tt-shares [shares]="kind.shares" />
+            <tt-figures [figures]="kind.figures" />
+          </li>
+        }
+        @for (target of kind.targets; track target.name) {
+          <li class="card">
+            <div class="row">
+              <h3>
+                <a [routerLink]="['/targets', target.name]">{{ target.name }}</a>
+              </h3>
+              <span class="soft grow">{{ target.description }}</span>
+              @if (target.sync !== 'unknown') {
+                <tt-pill [tone]="word(target.sync).tone">{{ word(target.sync).text }}</tt-pill>
+              }
+            </div>
+            <tt-figures [figures]="target.figures" [target]="target.name" />
+          </li>
+        }
+      </ul>
+    }
+    @if (others().length) {
+      <h2>{{ withFigures().length ? 'Other targets' : 'Targets' }}</h2>
+      <ul class="others">
+        @for (kind of others(); track $index) {
+          <li class="card">
+            <h3>{{ kind.name }}</h3>
+            <tt-shares [shares]="kind.shares" />
+            <p class="row names">
+              @for (target of kind.targets; track target.name) {
+                <a
+                  [routerLink]="['/targets', target.name]"
+                  [class.wrong]="word(target.sync).tone === 'bad'"
+                  [title]="word(target.sync).text"
+                  >{{ target.name }}</a
+                >
+              }
+              @if (kind.count > kind.targets.length) {
+                <a routerLink="/targets">All {{ kind.count.toLocaleString('en') }}</a>
+              }
+            </p>
+          </li>
+        }
+      </ul>
+    }
+  `,
+  styles: `
+    h2 {
+      margin: 24px 0 10px;
+    }
+    h3 {
+      margin: 0;
+      font-size: 15px;
+      font-weight: 600;
+    }
+    ul {
+      display: grid;
+      gap: 12px;
+    }
+    li {
+      overflow-wrap: anywhere;
+    }
+    tt-figures {
+      margin-top: 10px;
+    }
+    .narrow {
+      grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr));
+    }
+    .others {
+      grid-template-columns: repeat(auto-fit, minmax(min(100%, 220px), 1fr));
+    }
+    .names {
+      gap: 2px 12px;
+      margin-top: 6px;
+    }
+  `,
+})
+export class NetworkSection {
+  readonly kinds = input.required<Kind[]>();
+  protected readonly word = syncWord;
+
+  private readonly named = computed(() =>
+    this.kinds().map(kind => ({
+      ...kind,
+      name: kind.name ?? `Model \u201c${kind.model}\u201d`,
+      shares: Object.entries(kind.sync).map(([sync, count]) => ({ ...syncWord(sync), count })),
+    })),
+  );
+  protected readonly withFigures = computed(() => this.named().filter(kind => kind.figures.length));
+  protected readonly others = computed(() => this.named().filter(kind => !kind.figures.length));
+}
