@@ -138,16 +138,18 @@ export function shown(value: unknown, schema: Schema): string {
   if (Array.isArray(value)) return value.map(item => shown(item, schema.items ?? {})).join(', ');
   if (typeof value === 'boolean') return value ? 'Yes' : 'No';
   if (schema.enum) return enumText(String(value));
-  if (schema['x-yang-typedef'] === 'date-and-time') return timeText(String(value));
+  if (schema['x-yang-typedef'] === 'date-and-time') return readable(String(value));
   const text = schema['x-yang-base'] ? withoutModule(String(value)) : toText(value);
   return schema['x-hint']?.['units-of'] ? boundText(text, schema['x-yang-units']) : withUnit(text, schema['x-yang-units'], isState(schema));
 }
 
 const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
 
-/** A time of RFC 3339 in the reader's zone and habits; any other text as it is. */
-export function timeText(text: string): string {
-  return /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)$/.test(text) && Date.parse(text) ? TIME.format(Date.parse(text)) : text;
+/** A text of the server with its times in the reader's zone, and its bit rates in large units. */
+export function readable(text = ''): string {
+  return text
+    .replace(/\b\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)/g, time => (Date.parse(time) ? TIME.format(Date.parse(time)) : time))
+    .replace(/(?<![\d.])(\d{4,20})(?:\.0+)? (bit\/s|bps|bits per second)/g, (_, rate: string) => withUnit(rate, 'bps'));
 }
 
 /** A bound is stored as a decimal, and only a form knows its unit: 50000000.0 is 50M, as it was typed. */

@@ -3,6 +3,7 @@ import { RouterLink } from '@angular/router';
 import { Remark } from '../api/targets';
 import { label } from '../model/names';
 import { formatPath, isEntry, objectAround, parsePath, Path } from '../model/path';
+import { readable } from '../model/values';
 import { covers } from './accounting';
 import { Pill, Tone } from './pill';
 
@@ -71,7 +72,7 @@ export class RemarksCard {
     return [...Map.groupBy(shown, remark => remark.reason)].map(([reason, all]) => {
       const below = all.filter(remark => !covers(remark, this.path()));
       return {
-        reason,
+        reason: readable(reason),
         word: REMARK_WORDS[all[0].status],
         nodes: below.slice(0, SHOWN_MAX).map(remark => this.node(remark)),
         more: below.length - SHOWN_MAX,
@@ -84,6 +85,6 @@ export class RemarksCard {
     const names = steps
       .slice(this.path().length)
       .map(step => (isEntry([step]) ? `${label(step.name)} ${Object.values(step.keys).join(' ')}` : label(step.name)));
-    return { name: names.join(' › '), object: formatPath(objectAround(steps)), enforced };
+    return { name: names.join(' › '), object: formatPath(objectAround(steps)), enforced: readable(enforced) };
   }
 }

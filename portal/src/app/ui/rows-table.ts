@@ -2,7 +2,7 @@ import { Component, computed, inject, input, linkedSignal, resource } from '@ang
 import { RouterLink } from '@angular/router';
 import type { components } from '@api';
 import { Http, Query, search } from '../api/http';
-import { timeText } from '../model/values';
+import { readable } from '../model/values';
 import { Ago } from './ago';
 import { ProblemNote } from './problem-note';
 
@@ -21,7 +21,7 @@ export class RowsTable {
   readonly url = input.required<string>();
   readonly query = input<Query>({});
   readonly hasSince = input(false);
-  protected readonly timeText = timeText;
+  protected readonly readable = readable;
 
   /** The cursors that led to the page. */
   protected readonly way = linkedSignal({ source: () => [this.url(), this.query()], computation: (): string[] => [] });
