@@ -76,7 +76,7 @@ describe('a text', () => {
     assert.equal(shown(true, leaf({ type: 'boolean' })), 'Yes');
     assert.equal(shown('ALLOW-ALL', leaf({ enum: ['ALLOW-ALL'] })), 'Allow all');
     assert.equal(shown('200000000', leaf({ 'x-yang-units': 'bits per second' })), '200 Mbit/s');
-    assert.equal(shown('1234567', leaf({ 'x-yang-units': 'bits per second' })), '1234567 bit/s');
+    assert.equal(shown('1234567', leaf({ 'x-yang-units': 'bits per second' })), '1.234567 Mbit/s');
     assert.equal(shown(5, leaf({ 'x-yang-units': 'seconds' })), '5 seconds');
     assert.equal(shown([null], { type: 'array', items: { type: 'null' } }), 'Yes');
   });
