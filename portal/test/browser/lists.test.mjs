@@ -72,7 +72,8 @@ describe('a long list', () => {
 describe('a spreadsheet', () => {
   it('gets what a list has, and its rows come back', async () => {
     const page = await portal.signedIn(`targets/acme?path=${DEVICES}`);
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export CSV' }).click()]);
+    await page.getByRole('button', { name: 'Export' }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: 'As CSV' }).click()]);
     assert.equal(download.suggestedFilename(), 'acme-device.csv');
     const sheet = readFileSync(await download.path(), 'utf8');
     assert.match(sheet, /^\ufeffDevice ID,Display name,Description,IMEI,SIM card\r\n/);
@@ -93,7 +94,8 @@ describe('a spreadsheet', () => {
   it('comes back from XLSX as it was, and a damaged or old CSV file is told apart', async () => {
     const cards = '/site[site-id=berlin]/sim-card';
     const page = await portal.signedIn(`targets/acme?path=${cards}`);
-    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export XLSX' }).click()]);
+    await page.getByRole('button', { name: 'Export' }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: 'As XLSX' }).click()]);
     await download.saveAs(new URL('../../target/sim-cards.xlsx', import.meta.url).pathname);
     await page.getByRole('link', { name: 'Paste rows' }).click();
     const file = page.getByLabel('XLSX or CSV file');

@@ -100,7 +100,7 @@ export class Menu {
     return this.known().map(({ name, path, lists }) => ({
       name,
       page: pageOf(this.target()!, path),
-      views: this.viewsAt(path).map(view => ({ name: view.name, link: ['/targets', this.target()!, ...view.route] })),
+      views: this.viewsAt(path).map(view => ({ name: view.name, icon: view.icon, link: ['/targets', this.target()!, ...view.route] })),
       lists: lists.map(list => ({ ...list, page: pageOf(this.target()!, list.path), count: counts?.get(formatPath(list.path)), isActive: this.isActive(list.path) })),
     }));
   });

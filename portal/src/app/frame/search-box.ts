@@ -19,7 +19,7 @@ const OTHERS_MAX = 4;
   imports: [Icon, MatAutocompleteModule],
   template: `
     <tt-icon name="search" />
-    <input #box type="search" aria-label="Search" placeholder="Search pages, names and comments" [matAutocomplete]="hits" (input)="text.set(box.value)" (keydown.escape)="box.blur()" />
+    <input #box type="search" aria-label="Search" placeholder="Search pages, names, addresses and comments" [matAutocomplete]="hits" (input)="text.set(box.value)" (keydown.escape)="box.blur()" />
     <kbd aria-hidden="true">/</kbd>
     <mat-autocomplete #hits="matAutocomplete" autoActiveFirstOption class="hits" [displayWith]="nothing" (optionSelected)="open($event)">
       @if (pages().length) {

@@ -42,5 +42,6 @@ it('shows rates and times as people read them', () => {
   assert.equal(shown('12345678', { ...rate, readOnly: true }), '12.3 Mbit/s');
   assert.equal(shown('18446744073709551615', rate), 'about 18.4 Ebit/s');
   assert.equal(readable('20000000 bit/s up, port 8805'), '20 Mbit/s up, port 8805');
+  assert.equal(readable('it may not be above 50000000'), 'it may not be above 50M');
   assert.doesNotMatch(shown('2027-01-31T22:00:00Z', { 'x-yang-typedef': 'date-and-time' }), /\dT\d/);
 });

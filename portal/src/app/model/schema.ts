@@ -28,6 +28,7 @@ export interface PicturePart {
   unless?: string;
   in?: string;
   detail?: string;
+  variant?: { detail: string; icon: HintIcon }[];
   system?: string;
   shape?: 'box' | 'setting' | 'frame' | 'line';
 }

@@ -149,7 +149,8 @@ const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle
 export function readable(text = ''): string {
   return text
     .replace(/\b\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)/g, time => (Date.parse(time) ? TIME.format(Date.parse(time)) : time))
-    .replace(/(?<![\d.])(\d{4,20})(?:\.0+)? (bit\/s|bps|bits per second)/g, (_, rate: string) => withUnit(rate, 'bps'));
+    .replace(/(?<![\d.])(\d{4,20})(?:\.0+)? (bit\/s|bps|bits per second)/g, (_, rate: string) => withUnit(rate, 'bps'))
+    .replace(/(?<=\b(?:above|below) )\d+0000(?=$|[,;] )/g, bound => boundText(bound));
 }
 
 /** A bound is stored as a decimal, and only a form knows its unit: 50000000.0 is 50M, as it was typed. */

@@ -97,7 +97,7 @@ function boxOf(thing: Thing, schema: Schema): Box {
   const kind = titleOf(name, schema);
   const detail = part.detail ? shown(valueAt(value, part.detail), (schema.items ?? schema).properties?.[part.detail] ?? {}) : kind;
   const title = entryTitle(value, keys) || kind;
-  const icon = schema['x-hint']?.icon;
+  const icon = part.variant?.find(one => one.detail === valueAt(value, part.detail ?? ''))?.icon ?? schema['x-hint']?.icon;
   return {
     ...thing,
     id: formatPath(path),

@@ -1,8 +1,8 @@
 import { Graph, layout } from '@dagrejs/dagre';
 import { Line } from '../model/picture';
 
-const BOX = { width: 176, height: 62 };
-const SMALL_BOX = { width: 150, height: 44 };
+const BOX = { width: 176, height: 74 };
+const SMALL_BOX = { width: 172, height: 44 };
 
 export interface Area {
   left: number;
@@ -21,15 +21,21 @@ export interface Layout {
 }
 
 /** Arranges boxes from left to right along their lines. */
-export function arrange(boxes: { id: string; frame?: string; isSmall: boolean }[], lines: Line[]): Layout {
+export function arrange(boxes: { id: string; frame?: string; isSmall: boolean; kind: string }[], lines: Line[]): Layout {
   const graph = new Graph({ compound: true });
   const hasFrames = boxes.some(({ frame }) => frame);
-  graph.setGraph({ rankdir: 'LR', nodesep: 10, edgesep: hasFrames ? 6 : 2, ranksep: 72, marginx: 4, marginy: hasFrames ? 22 : 4 });
-  for (const { id, frame, isSmall } of boxes) {
+  graph.setGraph({ rankdir: 'LR', nodesep: 10, edgesep: hasFrames ? 6 : 2, ranksep: 56, marginx: 4, marginy: hasFrames ? 22 : 4 });
+  for (const { id, frame, isSmall } of boxes.toReversed()) {
     graph.setNode(id, { ...(isSmall ? SMALL_BOX : BOX) });
     if (frame) graph.setNode(frame, {}).setParent(id, frame);
   }
-  lines.forEach(({ from, to }) => graph.setEdge(from, to, {}));
+  lines.toReversed().forEach(({ from, to }) => graph.setEdge(from, to, {}));
+  // A box without a line stands in the column of its kind.
+  const kinds = new Map(boxes.map(({ id, kind }) => [id, kind]));
+  for (const { id, kind } of boxes.filter(({ id }) => !graph.nodeEdges(id)?.length)) {
+    const peer = lines.find(({ to }) => kinds.get(to) === kind);
+    if (peer) graph.setEdge(peer.from, id, {});
+  }
   layout(graph);
   const areas = new Map<string, Area>();
   for (const id of graph.nodes()) {
@@ -45,8 +51,8 @@ function curve(from: Area, to: Area, points: { x: number; y: number }[]): string
   if (from.left > to.left) return curve(to, from, points.toReversed());
   const [start, end] = [from.left + from.width, to.left];
   const passes = points.filter(({ x }) => x > start + from.width / 2 && x < end - from.width / 2);
-  const isInColumn = ({ x }: { x: number }, index: number) => index % 2 === 0 && x < end;
-  const way = passes.filter(isInColumn).map(({ x, y }) => ({ enter: x - from.width / 2, leave: x + from.width / 2, y }));
+  const columns = passes.filter((_, index) => index % 2 === 0); // the others lie between two columns
+  const way = columns.map(({ x, y }) => ({ enter: x - from.width / 2, leave: x + from.width / 2, y }));
   let [x, y] = [start, from.top + from.height / 2];
   let path = `M${x} ${y}`;
   for (const next of [...way, { enter: end, leave: end, y: to.top + to.height / 2 }]) {

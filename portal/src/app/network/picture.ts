@@ -40,7 +40,12 @@ export class Picture {
       const all = [...this.all().values()];
       const boxes = all
         .filter(isBox)
-        .map(({ id, frame, health }) => ({ id, frame: this.all().has(frame ?? '') ? frame : undefined, isSmall: !health }));
+        .map(({ id, frame, health, detail }) => ({
+          id,
+          kind: detail,
+          frame: this.all().has(frame ?? '') ? frame : undefined,
+          isSmall: !health,
+        }));
       return { boxes, lines: linesOf(all) };
     },
     { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) }, // a new health moves nothing

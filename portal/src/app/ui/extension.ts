@@ -2,6 +2,7 @@ import { InjectionToken, Type } from '@angular/core';
 import { Routes } from '@angular/router';
 import type { Approval } from '../api/approvals';
 import { SYSTEM } from '../api/targets';
+import type { HintIcon } from '../model/schema';
 import type { WaitingItem } from './waiting-item';
 
 /** What the folder of a model or of a feature adds to the portal. See docs/how-to/add-a-page.md. */
@@ -44,6 +45,8 @@ export interface MenuEntry extends Page {
 /** A page that shows a model in a way that its schema alone does not give. */
 export interface View {
   name: string;
+  /** In the menu; a table when left out. */
+  icon?: HintIcon;
   /** Its route below `/targets/NAME`. */
   route: string[];
 }

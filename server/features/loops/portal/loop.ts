@@ -15,6 +15,7 @@ import { Outcome } from '@portal/ui/outcome';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
+import { readable } from '@portal/model/values';
 import { ChangeTitle } from '@portal/ui/change-title';
 import { MODE } from './words';
 import { Loop, LoopsApi } from './loops-api';
@@ -33,6 +34,7 @@ export class LoopPage {
   private readonly basket = inject(Basket);
   private readonly router = inject(Router);
   protected readonly words = MODE;
+  protected readonly readable = readable;
   protected readonly modes = Object.keys(MODE) as Loop['mode'][];
   protected readonly attempt = new Attempt();
   /** The destructive effects that have been shown, by proposal. */

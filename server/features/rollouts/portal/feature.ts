@@ -7,6 +7,6 @@ export const FEATURE: Extension = {
   ],
   menu: [{ name: 'Rollouts of changes', link: '/targets/system/rollouts', group: 'Operate', words: 'waves templates', isUnlisted: true }],
   model: 'lifecycle',
-  targetViews: [{ name: 'Rollouts', route: ['rollouts'] }],
+  targetViews: [{ name: 'Rollouts', icon: 'steps', route: ['rollouts'] }],
   cards: [{ slot: 'start', load: () => import('./under-way').then(m => m.RolloutsUnderWay) }],
 };

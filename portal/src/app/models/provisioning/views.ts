@@ -1,8 +1,8 @@
 import { View } from '../../ui/extension';
 
 export const SITE_VIEWS: View[] = [
-  { name: 'Rack view', route: ['site', 'racks'] },
+  { name: 'Rack view', icon: 'cabinet', route: ['site', 'racks'] },
   { name: 'Cable list', route: ['site', 'cables'] },
-  { name: 'Address plan', route: ['site', 'addresses'] },
+  { name: 'Address plan', icon: 'address', route: ['site', 'addresses'] },
   { name: 'Bill of materials', route: ['site', 'materials'] },
 ];

@@ -1,5 +1,6 @@
 import { Location } from '@angular/common';
 import { Component, computed, inject, input, linkedSignal, resource } from '@angular/core';
+import { MatMenuModule } from '@angular/material/menu';
 import { toSignal } from '@angular/core/rxjs-interop';
 import { ActivatedRoute, Router, RouterLink } from '@angular/router';
 import { Configurations } from '../../api/configurations';
@@ -45,7 +46,7 @@ type Entry = Record<string, unknown>;
  */
 @Component({
   selector: 'tt-list-page',
-  imports: [ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, ImportLink, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
+  imports: [ColumnChooser, CopyButton, Crumbs, Empty, FilterBox, Icon, ImportLink, MatMenuModule, OwnerMark, PastNote, Pill, PlaceLink, ProblemNote, RouterLink, SelectionBar, Value],
   templateUrl: './list-page.html',
   styleUrl: './list-page.scss',
   host: { '(document:paste)': 'paste($event)' },

@@ -19,17 +19,17 @@ import { MANUAL } from '../../api/manual';
       <section class="card">
         <h2>All settings</h2>
         <p>The server is configured like any target. The search finds each setting by its name.</p>
-        <a class="button" routerLink="/targets/system">Look</a>
+        <a class="button" routerLink="/targets/system">Open the settings</a>
       </section>
       <section class="card">
         <h2>History</h2>
         <p>How long changes are kept. What is configured now always stays.</p>
-        <a class="button" routerLink="/targets/system" [queryParams]="{ path: '/system/retention' }">Look</a>
+        <a class="button" routerLink="/targets/system" [queryParams]="{ path: '/system/retention' }">Set the retention</a>
       </section>
       <section class="card">
         <h2>Hints</h2>
         <p>What the nodes of a model are called in the portal, and how they are shown.</p>
-        <a class="button" routerLink="/targets/system" [queryParams]="{ path: '/system/hints/hint' }">Look</a>
+        <a class="button" routerLink="/targets/system" [queryParams]="{ path: '/system/hints/hint' }">Edit the hints</a>
       </section>
       <section class="card">
         <h2>Manual</h2>

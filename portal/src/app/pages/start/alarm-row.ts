@@ -6,6 +6,7 @@ import { Problem } from '../../api/problem';
 import { SYSTEM } from '../../api/targets';
 import { Alarm, isSevere, whatOf, whereOf } from '../../model/alarms';
 import { parsePath } from '../../model/path';
+import { readable } from '../../model/values';
 import { Ago } from '../../ui/ago';
 import { Attempt } from '../../ui/attempt';
 import { Pill, Tone } from '../../ui/pill';
@@ -20,6 +21,7 @@ import { LastChange } from './last-change';
   styleUrl: './alarm-row.scss',
 })
 export class AlarmRow {
+  protected readonly readable = readable;
   private readonly actions = inject(Actions);
   private readonly injector = inject(Injector);
   private readonly router = inject(Router);

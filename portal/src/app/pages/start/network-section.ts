@@ -1,6 +1,7 @@
 import { Component, computed, input } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Kind } from '../../api/overview';
+import { tally } from '../../model/health';
 import { Figures } from '../../network/figures';
 import { Shares } from '../../network/shares';
 import { Pill } from '../../ui/pill';
@@ -34,7 +35,9 @@ import { syncWord } from '../../ui/sync';
                 <tt-pill [tone]="word(target.sync).tone">{{ word(target.sync).text }}</tt-pill>
               }
             </div>
-            <tt-figures [figures]="target.figures" [target]="target.name" />
+            @if (!isBlank(target)) {
+              <tt-figures [figures]="target.figures" [target]="target.name" />
+            }
           </li>
         }
       </ul>
@@ -103,9 +106,18 @@ export class NetworkSection {
     this.kinds().map(kind => ({
       ...kind,
       name: kind.name ?? `Model \u201c${kind.model}\u201d`,
-      shares: Object.entries(kind.sync).map(([sync, count]) => ({ ...syncWord(sync), count })),
+      shares: Object.entries(kind.sync).map(([sync, count]) => ({
+        ...syncWord(sync),
+        ...(sync === 'none' && { text: 'without a backend' }),
+        count,
+      })),
     })),
   );
   protected readonly withFigures = computed(() => this.named().filter(kind => kind.figures.length));
   protected readonly others = computed(() => this.named().filter(kind => !kind.figures.length));
+
+  /** A target with neither a backend nor anything to count. */
+  protected isBlank({ sync, figures }: Kind['targets'][number]): boolean {
+    return sync === 'none' && figures.every(figure => !tally(figure).total);
+  }
 }
