@@ -32,6 +32,10 @@ describe("a vendor's file", () => {
     await page.getByRole('link', { name: "Import a vendor's file" }).click();
     await choose(page, FILE.replace('00101000', '101000'));
     await page.getByText('line 2: IMSI has 13 characters').waitFor();
+    await choose(page, FILE.replace('IMSI', 'Subscriber').replace('ICCID', 'Serial'));
+    await page.getByLabel('Column Subscriber').selectOption('IMSI');
+    await page.getByText('Not stored: Serial, PIN1.').waitFor();
+    assert.match(portal.faults.pop(), /status of 400/, 'the file was refused before its column was mapped');
     await choose(page, FILE);
     await page.getByLabel('Devices').selectOption('cameras');
     await page.getByText('Devices: 1 new, 1 put into the group.').waitFor();

@@ -29,7 +29,7 @@ export class Problem extends Error {
 
   constructor(
     readonly status: number,
-    body: Body,
+    readonly body: Body,
   ) {
     super(body.detail || body.title || `The server answered with status ${status}.`);
     this.type = body.type?.split('/').pop() ?? '';

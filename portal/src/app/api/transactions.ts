@@ -1,5 +1,6 @@
 import { inject, Injectable } from '@angular/core';
 import type { components } from '@api';
+import type { Warned } from '../model/api-types';
 import { Edit, Effect, Operation } from './change-sets';
 import { Http, Query } from './http';
 import { Problem, Violation } from './problem';
@@ -41,9 +42,9 @@ export class Transactions {
   }
 
   /** What undoing a transaction would change now; fails where that is not possible. */
-  async previewUndo(index: number): Promise<{ edits: Edit[]; effects: Effect[] }> {
-    const { targets, effects } = await this.http.post(url('/api/v1/transactions/{index}/rollback', { index }), undefined, { 'dry-run': true });
-    return { edits: editsOf(targets), effects: effects ?? [] };
+  async previewUndo(index: number): Promise<Warned & { edits: Edit[]; effects: Effect[] }> {
+    const { targets, effects, ...rest } = await this.http.post(url('/api/v1/transactions/{index}/rollback', { index }), undefined, { 'dry-run': true });
+    return { ...rest, edits: editsOf(targets), effects: effects ?? [] };
   }
 
   /** Undoes a transaction with another one, or asks for the approval that this needs. */

@@ -5,9 +5,10 @@ import { Field } from '../model/fields';
 import { brief, titleOf } from '../model/names';
 import { Path, schemaPath } from '../model/path';
 import { Hint, inWords } from '../model/schema';
-import { enumText, rangeText, shown, unscaled } from '../model/values';
+import { enumText, rangeText, shown, ungrouped, unscaled } from '../model/values';
 import { BitsControl } from './bits-control';
 import { ContestedNote } from './contested-note';
+import { KeepsHeight } from './keeps-height';
 import { controlKind } from './kinds';
 import { ManyControl } from './many-control';
 import { NodeDocument } from './node-document';
@@ -28,7 +29,7 @@ const FILE_TEXT = 1_000_000;
 /** One field of a form: its name, its control, and what the model says of it. */
 @Component({
   selector: 'tt-field-row',
-  imports: [BitsControl, ContestedNote, FieldExtras, FormField, ManyControl, OwnerMark, PickControl],
+  imports: [BitsControl, ContestedNote, FieldExtras, FormField, KeepsHeight, ManyControl, OwnerMark, PickControl],
   templateUrl: './field-row.html',
   styleUrl: './field-row.scss',
   host: { '[class.wrong]': 'isWrong()', '[class.changed]': 'isChanged()' },
@@ -111,13 +112,13 @@ export class FieldRow {
 
   constructor() {
     // The units may arrive after the number.
-    effect(() => this.borrowed() && untracked(() => this.state().touched() && this.unscale()));
+    effect(() => this.borrowed() && untracked(() => this.state().touched() && this.tidy()));
   }
 
-  /** "200M" is a number, too. */
-  protected unscale(): void {
+  /** "200M" is a number too, and a key may have blanks. */
+  protected tidy(): void {
     const value = this.text()!().value;
-    value.set(unscaled(value(), this.schema()));
+    value.set(ungrouped(unscaled(value(), this.schema()), this.schema()));
   }
 
   private readonly state = computed(() => (this.list() ?? this.text())!());

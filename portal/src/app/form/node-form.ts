@@ -18,6 +18,7 @@ import { isLarge, isSet, Section, sectionsOf } from './folding';
 import { formOf } from './form-of';
 import { JsonEditor } from './json-editor';
 import { Mistake, mistakes, wayOf } from './mistakes';
+import { KeepsHeight } from './keeps-height';
 import { NodeDocument } from './node-document';
 import { operations } from './operations';
 import { EntryKeeper, FIELD_PREFIX, IS_STORED } from './surroundings';
@@ -29,7 +30,7 @@ export type Save = () => Promise<Violation[]>;
 /** The form of any node, drawn from its model, and beside it the same as JSON. */
 @Component({
   selector: 'tt-node-form',
-  imports: [ContestedNote, FieldRow, FormField, FormRoot, Icon, JsonEditor, TemplatePicker, ViolationNote],
+  imports: [ContestedNote, FieldRow, FormField, FormRoot, Icon, JsonEditor, TemplatePicker, ViolationNote, KeepsHeight],
   providers: [{ provide: EntryKeeper, useExisting: forwardRef(() => NodeForm) }],
   templateUrl: './node-form.html',
   styleUrl: './node-form.scss',

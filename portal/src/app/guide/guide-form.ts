@@ -18,12 +18,14 @@ import { Violation } from '../api/problem';
 import { Session } from '../api/session';
 import { FieldRow } from '../form/field-row';
 import { formOf } from '../form/form-of';
+import { KeepsHeight } from '../form/keeps-height';
 import { Mistake, mistakes } from '../form/mistakes';
 import { NodeDocument } from '../form/node-document';
 import { Unsent } from '../form/unsent';
 import { Answers, isAsked, namesIn, placeOf, suggestion } from '../model/guide';
 import { parsePath, Path } from '../model/path';
 import { Attempt } from '../ui/attempt';
+import { ImportLink } from '../ui/import-link';
 import { ProblemNote } from '../ui/problem-note';
 import { ViolationNote } from '../ui/violation-note';
 import { Asked, Guides, pathQuestions } from './guides';
@@ -32,11 +34,12 @@ import { latest } from '../ui/latest';
 /** The guide of a list: a few questions, whose answers make an entry and all that it needs. */
 @Component({
   selector: 'tt-guide-form',
-  imports: [FieldRow, FormRoot, ProblemNote, ViolationNote],
+  imports: [FieldRow, FormRoot, ImportLink, KeepsHeight, ProblemNote, ViolationNote],
   template: `
     @if (loaded.error(); as error) {
       <tt-problem [error]="error" canRetry (retry)="loaded.reload()" />
     } @else if (form(); as form) {
+      <div class="import"><tt-import-link [target]="target()" [path]="place()" [leaves]="leaves()" /></div>
       <form [formRoot]="form">
         @for (section of sections(); track section[0]) {
           <fieldset class="card">
@@ -63,13 +66,15 @@ import { latest } from '../ui/latest';
             </div>
           </fieldset>
         }
-        @if (violations().length) {
-          <section class="card stack wrong-box" role="alert">
-            @for (violation of violations(); track $index) {
-              <tt-violation [violation]="violation" />
-            }
-          </section>
-        }
+        <div ttKeepsHeight>
+          @if (violations().length) {
+            <section class="card stack wrong-box" role="alert">
+              @for (violation of violations(); track $index) {
+                <tt-violation [violation]="violation" />
+              }
+            </section>
+          }
+        </div>
         @if (attempt.failure() ?? derived.error(); as error) {
           <tt-problem [error]="error" />
         }
@@ -86,6 +91,9 @@ import { latest } from '../ui/latest';
   styles: `
     :host {
       display: block;
+    }
+    .import:has(a) {
+      margin: 12px 0 14px;
     }
     form {
       display: grid;
@@ -174,6 +182,8 @@ export class GuideForm {
   }));
   private readonly tentative = computed(() => this.guides.tentative(this.loaded.value()!.prepared, this.answers()));
   protected readonly places = computed(() => new Map(this.asked().map(one => [one, this.pathOf(one)])));
+  protected readonly place = computed(() => parsePath(this.list()));
+  protected readonly leaves = computed(() => this.loaded.value()!.prepared.asked.map(one => this.pathOf(one)));
   protected readonly typed = () => this.tentative().operations;
   protected readonly form = computed(() => {
     if (!this.loaded.hasValue()) return undefined;

@@ -12,3 +12,6 @@ export type AlarmList = paths['/api/v1/alarms']['get']['responses'][200]['conten
 
 /** What a change would do at a system behind a backend. */
 export type Preview = components['schemas']['ApiPreview'];
+
+/** What an answer says of a change that is allowed and may not be meant so. */
+export type Warned = Pick<components['schemas']['ApiChange'], 'warnings' | 'not-in-effect'>;

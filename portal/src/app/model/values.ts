@@ -176,6 +176,12 @@ const SHORT: [RegExp, string, boolean][] = [
   [/^microseconds$/i, '\u00b5s', false],
 ];
 
+/** A long key or number without the blanks, dashes or colons between its digits, where only that fits the type; any other text as it is. */
+export function ungrouped(text: string, schema: Schema): string {
+  const digits = text.replace(/[\s:-]/g, '');
+  return /^[\da-f]{12,}$/i.test(digits) && check(text, schema) && !check(digits, schema) ? digits : text;
+}
+
 /** 200000000 where somebody types "200M" or "200 Mbit/s"; any other text as it is. */
 export function unscaled(text: string, schema: Schema): string {
   const [, short, isScaled] = SHORT.find(([pattern]) => pattern.test(schema['x-yang-units'] ?? '')) ?? [];

@@ -19,13 +19,17 @@ export class ImportLink {
   private readonly all = inject(EXTENSIONS).flatMap(extension => extension.importers ?? []);
   readonly target = input.required<string>();
   readonly path = input.required<Path>();
-  readonly list = input.required<Schema>();
+  /** The list itself; or for its guide the leaves that it asks for, which may be those of another list. */
+  readonly list = input<Schema>();
+  readonly leaves = input<Path[]>([]);
 
   protected readonly query = computed(() => ({ path: formatPath(this.path()) }));
   protected readonly importers = computed(() => {
-    const at = this.path()
-      .map(step => `/${step.name}`)
-      .join('');
-    return this.all.filter(importer => importer.at === at && importer.needs in (this.list().items?.properties ?? {}));
+    const names = (path: Path) => path.map(step => `/${step.name}`).join('');
+    return this.all.filter(
+      ({ at, needs }) =>
+        (at === names(this.path()) && needs in (this.list()?.items?.properties ?? {})) ||
+        this.leaves().some(leaf => names(leaf).startsWith(`${at}/${needs}/`)),
+    );
   });
 }

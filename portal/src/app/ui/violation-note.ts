@@ -70,6 +70,7 @@ export class ViolationNote {
 export function inWords(violation: Violation): string {
   const { rule, value, message } = violation;
   const [same, missing] = [sameAs(violation), rule === 'mandatory' && /^'.+' is missing$/.test(message)];
+  if (message.startsWith('still refers')) return `still refers to \u201c${value}\u201d, which you delete.`;
   if (rule === 'leafref') return `refers to \u201c${value}\u201d, which does not exist.`;
   if (missing) return 'A value is needed.';
   if (!same?.other) return message;

@@ -14,14 +14,15 @@ import { latest } from '@portal/ui/latest';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
+import { WarningsNote } from '@portal/ui/warnings-note';
 import { CALL_NEXT, STATUS } from './words';
 
 /** One request: its difference, who has decided, and what is to be done next. */
 @Component({
   selector: 'tt-approval',
-  imports: [AcceptEffects, Ago, ConfirmWithin, EditsTable, EffectsNote, Pill, ProblemNote, RouterLink],
+  imports: [AcceptEffects, Ago, ConfirmWithin, EditsTable, EffectsNote, Pill, ProblemNote, RouterLink, WarningsNote],
   templateUrl: './approval.html',
-  styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; } .warning { border-color: var(--waiting); }',
+  styles: '.card, tt-problem { margin-top: 16px; } h1, section { overflow-wrap: anywhere; }',
 })
 export class ApprovalPage {
   private readonly api = inject(Approvals);
@@ -49,6 +50,7 @@ export class ApprovalPage {
   protected readonly mayCommit = computed(
     () => this.shown()?.status === 'approved' && !!this.shown()?.changeSet && this.shown()?.author === this.me(),
   );
+  protected readonly lacksApprover = computed(() => this.shown()?.warnings?.some(one => one.includes('An administrator')));
   protected readonly hasApproved = computed(() => this.shown()?.decisions.some(one => one.by === this.me()));
 
   constructor() {

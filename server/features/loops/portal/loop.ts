@@ -1,6 +1,6 @@
 import { Component, computed, inject, input, resource, signal } from '@angular/core';
 import { Router, RouterLink } from '@angular/router';
-import { ChangeSets, Edit, Effect } from '@portal/api/change-sets';
+import { ChangeSets, Edit, Review } from '@portal/api/change-sets';
 import { SYSTEM } from '@portal/api/targets';
 import { editsOf } from '@portal/api/transactions';
 import { Basket } from '@portal/api/basket';
@@ -17,13 +17,14 @@ import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
 import { readable } from '@portal/model/values';
 import { ChangeTitle } from '@portal/ui/change-title';
+import { WarningsNote } from '@portal/ui/warnings-note';
 import { MODE } from './words';
 import { Loop, LoopsApi } from './loops-api';
 
 /** One loop: what waits for a reviewer, what holds it back, and what it did. */
 @Component({
   selector: 'tt-loop',
-  imports: [Ago, ChangeTitle, EditsTable, EffectsNote, Outcome, Pill, ProblemNote, RouterLink],
+  imports: [Ago, ChangeTitle, EditsTable, EffectsNote, Outcome, Pill, ProblemNote, RouterLink, WarningsNote],
   templateUrl: './loop.html',
   styles:
     '.card, tt-problem { margin-top: 16px; } section { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; overflow-wrap: anywhere; }',
@@ -37,8 +38,8 @@ export class LoopPage {
   protected readonly readable = readable;
   protected readonly modes = Object.keys(MODE) as Loop['mode'][];
   protected readonly attempt = new Attempt();
-  /** The destructive effects that have been shown, by proposal. */
-  protected readonly effects = signal<Record<string, Effect[] | undefined>>({});
+  /** The destructive effects and the warnings that have been shown, by proposal. */
+  protected readonly told = signal<Record<string, Pick<Review, 'effects' | 'warnings' | 'not-in-effect'> | undefined>>({});
   readonly name = input.required<string>();
 
   private readonly entry = computed(() => child(parsePath('/system/loops'), 'loop', { name: this.name() }));
@@ -72,12 +73,13 @@ export class LoopPage {
     });
   }
 
-  /** A proposal that destroys something is committed only when that has been shown. */
+  /** A proposal that destroys something, or has warnings, is committed only when that has been shown. */
   protected commit(id: string): Promise<void> {
     return this.act(async () => {
-      const { effects } = await this.changeSets.review(id);
-      if (effects && JSON.stringify(effects) !== JSON.stringify(this.effects()[id]))
-        this.effects.update(shown => ({ ...shown, [id]: effects }));
+      const { effects, warnings, 'not-in-effect': values } = await this.changeSets.review(id);
+      const told = { effects, warnings, 'not-in-effect': values };
+      if ((effects ?? warnings ?? values) && JSON.stringify(told) !== JSON.stringify(this.told()[id]))
+        this.told.update(shown => ({ ...shown, [id]: told }));
       else await this.changeSets.commit(id, '');
     });
   }

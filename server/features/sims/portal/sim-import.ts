@@ -1,11 +1,14 @@
-import { Component, computed, inject, input, resource, signal } from '@angular/core';
-import { Router } from '@angular/router';
+import { Component, computed, inject, input, linkedSignal, resource, signal } from '@angular/core';
+import { Router, RouterLink } from '@angular/router';
+import { Basket } from '@portal/api/basket';
 import { Configurations } from '@portal/api/configurations';
+import { Problem } from '@portal/api/problem';
 import { parsePath } from '@portal/model/path';
 import { Attempt } from '@portal/ui/attempt';
 import { Crumbs } from '@portal/ui/crumbs';
 import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
+import { WarningsNote } from '@portal/ui/warnings-note';
 import { Order, SimImport, Sims } from './sims-api';
 
 const OUTCOMES: Record<keyof SimImport['cards'], string> = {
@@ -16,10 +19,14 @@ const OUTCOMES: Record<keyof SimImport['cards'], string> = {
   retired: 'retired, and left as they are',
 };
 
+const FIELDS = ['IMSI', 'ICCID', 'K', 'OPc', 'OP', 'AMF', 'SQN', 'MSISDN', 'status', 'enable', 'name', 'description', 'SIM ID'];
+
+type Layout = Pick<SimImport, 'sheets' | 'columns'>;
+
 /** A vendor's file becomes the SIM cards of a site. It is one transaction of its own: a box of cards is too large for the changes. */
 @Component({
   selector: 'tt-sim-import',
-  imports: [Crumbs, Pill, ProblemNote],
+  imports: [Crumbs, Pill, ProblemNote, RouterLink, WarningsNote],
   templateUrl: './sim-import.html',
   styles: `
     .card,
@@ -31,6 +38,13 @@ const OUTCOMES: Record<keyof SimImport['cards'], string> = {
       display: grid;
       grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
       gap: 16px;
+    }
+    .card h2 {
+      grid-column: 1 / -1;
+    }
+    .columns {
+      grid-template-columns: repeat(auto-fill, minmax(130px, 1fr));
+      overflow-wrap: anywhere;
     }
     label {
       display: grid;
@@ -49,6 +63,7 @@ const OUTCOMES: Record<keyof SimImport['cards'], string> = {
 export class SimImportPage {
   private readonly sims = inject(Sims);
   private readonly configurations = inject(Configurations);
+  private readonly basket = inject(Basket);
   private readonly router = inject(Router);
   readonly target = input.required<string>();
   /** Of the site's list of cards. */
@@ -60,6 +75,13 @@ export class SimImportPage {
   protected readonly devices = signal('');
   protected readonly status = signal('');
   protected readonly op = signal('');
+  protected readonly sheet = linkedSignal({ source: this.file, computation: () => '' });
+  /** What somebody has said that columns mean, by their headings. */
+  protected readonly meanings = linkedSignal<unknown, Record<string, string>>({
+    source: () => [this.file(), this.sheet()],
+    computation: () => ({}),
+  });
+  protected readonly fields = FIELDS;
   protected readonly attempt = new Attempt();
   protected readonly words = OUTCOMES;
 
@@ -88,6 +110,8 @@ export class SimImportPage {
         group: devices === '-' ? '' : devices,
         status: this.status(),
         op: this.op(),
+        sheet: this.sheet(),
+        meanings: this.meanings(),
       }
     );
   });
@@ -95,6 +119,20 @@ export class SimImportPage {
     params: () => this.order(),
     loader: ({ params, abortSignal }) => this.sims.preview(params, abortSignal),
   });
+
+  private readonly problem = computed(() => this.preview.error() && Problem.from(this.preview.error()));
+  /** The site or the group may be only in the changes, as during the setup. */
+  protected readonly needsCommit = computed(() => this.problem()?.status === 404 && this.basket.count() > 0);
+  /** What the file offers, also if it is refused. The choices stay while it is checked again. */
+  protected readonly layout = linkedSignal<Layout | undefined, Layout>({
+    source: () => (this.preview.hasValue() ? this.preview.value() : (this.problem()?.body as Layout | undefined)),
+    computation: (found, previous) => found ?? previous?.value ?? {},
+  });
+
+  protected choose(heading: string, field: string): void {
+    const others = Object.entries(this.meanings()).filter(([, other]) => other !== field || field === 'ignore');
+    this.meanings.set({ ...Object.fromEntries(others), [heading]: field });
+  }
 
   protected count({ cards }: SimImport): number {
     return Object.values(cards).reduce((sum, count) => sum + count, 0);

@@ -15,6 +15,9 @@ export interface Order {
   group: string;
   status: string;
   op: string;
+  sheet: string;
+  /** Fields by the headings of columns. */
+  meanings: Record<string, string>;
 }
 
 const BYTES_MAX = 32 * 1024 * 1024;
@@ -40,13 +43,15 @@ export class Sims {
   }
 
   private async send(
-    { target, site, file, devices, group, status, op }: Order,
+    { target, site, file, devices, group, status, op, sheet, meanings }: Order,
     isDryRun: boolean,
     signal?: AbortSignal,
   ): Promise<SimImport> {
     if (file.size > BYTES_MAX) throw Problem.local('The file is larger than 32 MiB. Import it in parts.');
     if (op && !/^[\da-f]{32}$/i.test(op)) throw Problem.local('The OP has 32 hexadecimal digits.');
-    const query = { site, devices, group: group || undefined, status: status || undefined, 'dry-run': isDryRun };
+    const columns = Object.entries(meanings).map(([heading, field]) => `${heading.replace(/[,=]/g, ' ')}=${field}`);
+    const given = Object.entries({ group, status, sheet, columns: columns.join() }).filter(([, text]) => text);
+    const query = { site, devices, ...Object.fromEntries(given), 'dry-run': isDryRun };
     const headers = { ...(op ? { 'Trimtab-Sim-Op': op } : {}), ...(isDryRun ? {} : { Prefer: 'request-approval' }) };
     return (
       await this.http.send<SimImport>('POST', url('/api/v1/targets/{target}/sims/import', { target }), {

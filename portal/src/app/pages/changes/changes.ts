@@ -20,13 +20,14 @@ import { refresh } from '../../ui/refresh';
 import { RefusalsNote } from '../../ui/refusals-note';
 import { renewal } from '../../ui/renewal';
 import { ViolationNote } from '../../ui/violation-note';
+import { WarningsNote } from '../../ui/warnings-note';
 import { ConflictNote } from './conflict-note';
 import { ObjectionNote } from './objection-note';
 
 /** The basket: what was changed, whether it can be committed, and the commit. */
 @Component({
   selector: 'tt-changes',
-  imports: [AcceptEffects, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote],
+  imports: [AcceptEffects, CommandCard, ConfirmWithin, ConflictNote, EditsTable, EffectsNote, Empty, ObjectionNote, Pill, ProblemNote, RefusalsNote, RouterLink, ViolationNote, WarningsNote],
   templateUrl: './changes.html',
   styleUrl: './changes.scss',
 })

@@ -9,11 +9,12 @@ import { Attempt } from '../../ui/attempt';
 import { EditsTable } from '../../ui/edits-table';
 import { EffectsNote } from '../../ui/effects-note';
 import { ProblemNote } from '../../ui/problem-note';
+import { WarningsNote } from '../../ui/warnings-note';
 
 /** What undoing a change would do, before it is done: the values that come back, or what is in the way. */
 @Component({
   selector: 'tt-undo-card',
-  imports: [AcceptEffects, EditsTable, EffectsNote, ProblemNote, RouterLink],
+  imports: [AcceptEffects, EditsTable, EffectsNote, ProblemNote, RouterLink, WarningsNote],
   templateUrl: './undo-card.html',
   styles: ':host { display: grid; gap: 12px; margin-top: 16px; border-color: var(--accent); } ul { display: grid; gap: 3px; }',
   host: { class: 'card' },

@@ -7,6 +7,7 @@ import { Problem } from '../../api/problem';
 import { url } from '../../api/url';
 import { Attempt } from '../../ui/attempt';
 import { ProblemNote } from '../../ui/problem-note';
+import { WarningsNote } from '../../ui/warnings-note';
 
 const BYTES_MAX = 32 * 1024 * 1024;
 const FLAGS = ['map-names', 'skip-without-address', 'update'];
@@ -14,7 +15,7 @@ const FLAGS = ['map-names', 'skip-without-address', 'update'];
 /** A table of devices becomes targets. It is one transaction of its own: a fleet is too large for the changes. */
 @Component({
   selector: 'tt-targets-from-file',
-  imports: [ProblemNote],
+  imports: [ProblemNote, WarningsNote],
   templateUrl: './targets-from-file.html',
   styles:
     '.card, tt-problem { margin-top: 16px; } .fields { display: grid; grid-template-columns: repeat(auto-fit, minmax(220px, 1fr)); gap: 16px; align-items: end; } .fields label { display: grid; gap: 4px; min-width: 0; } input { max-width: 100%; }',
@@ -40,7 +41,7 @@ export class TargetsFromFile {
     const model = text('model') || (text('version') && `version=${text('version')}`);
     const defaults = [model, ...named, text('defaults')].filter(Boolean).join(',');
     const flags = Object.fromEntries(FLAGS.map(name => [name, data.has(name)]));
-    this.order.set(file.name ? { file, query: { defaults, columns: text('columns'), ...flags } } : undefined);
+    this.order.set(file.name ? { file, query: { defaults, columns: text('columns'), sheet: text('sheet') || undefined, ...flags } } : undefined);
   }
 
   protected stored(columns: Record<string, string>): string {

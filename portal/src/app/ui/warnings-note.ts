@@ -1,0 +1,81 @@
+import { Component, computed, input } from '@angular/core';
+import type { Warned } from '../model/api-types';
+import { named } from '../model/objects';
+import { parsePath } from '../model/path';
+import { PlaceLink } from './place-link';
+
+const SHOWN_MAX = 20;
+
+/** The warnings of a change that is not committed yet, and the values that it leaves without effect. Nothing where there are none. */
+@Component({
+  selector: 'tt-warnings',
+  imports: [PlaceLink],
+  template: `
+    @if (count()) {
+      <section role="status" aria-label="Warnings">
+        @if (of().warnings?.length) {
+          <h2>Warnings</h2>
+          <ul>
+            @for (warning of of().warnings; track $index) {
+              <li>{{ warning }}</li>
+            }
+          </ul>
+          <ng-content />
+        }
+        @if (reasons().length) {
+          <h2>Will not be in effect</h2>
+          @for (group of reasons(); track group.reason) {
+            <p>{{ group.reason }}</p>
+            <ul>
+              @for (one of group.values; track $index) {
+                <li>
+                  <span>{{ one.above }}</span>
+                  <tt-place-link [target]="one.target" [path]="one.object">{{ one.name }}</tt-place-link>
+                  <span>{{ one.rest }}</span>
+                </li>
+              }
+              @if (group.more > 0) {
+                <li>and {{ group.more }} more</li>
+              }
+            </ul>
+          }
+        }
+      </section>
+    }
+  `,
+  styles: `
+    :host {
+      display: contents;
+    }
+    section {
+      display: grid;
+      gap: 8px;
+      margin-top: 16px;
+      padding: 14px 18px;
+      border: 1px solid var(--waiting);
+      border-radius: var(--radius);
+      background: var(--waiting-soft);
+      overflow-wrap: anywhere;
+    }
+    ul {
+      margin: 0;
+      padding-left: 20px;
+    }
+  `,
+})
+export class WarningsNote {
+  /** The answer to a dry run, a review or a change request. */
+  readonly of = input.required<Warned>();
+
+  protected readonly reasons = computed(() =>
+    [...Map.groupBy(this.of()['not-in-effect'] ?? [], one => one.reason)].map(([reason, all]) => ({
+      reason,
+      more: all.length - SHOWN_MAX,
+      values: all.slice(0, SHOWN_MAX).map(({ target, path, enforced }) => {
+        const place = named(target, parsePath(path));
+        return { ...place, target, rest: (place.leaf && `, ${place.leaf}`) + (enforced ? `: ${enforced}` : '') };
+      }),
+    })),
+  );
+  readonly count = computed(() => (this.of().warnings?.length ?? 0) + this.reasons().length);
+}
