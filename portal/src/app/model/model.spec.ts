@@ -8,7 +8,7 @@ import { brief, entryTitle, label, plural } from './names';
 import { contains, formatPath, parsePath, schemaPath } from './path';
 import { referenced } from './references';
 import { Schema } from './schema';
-import { check, fromText, shown, unscaled } from './values';
+import { check, fromText, shown, ungrouped, unscaled } from './values';
 
 const leaf = (schema: Schema): Schema => ({ 'x-yang-kind': 'leaf', type: 'string', ...schema });
 
@@ -70,6 +70,9 @@ describe('a text', () => {
     const rate = { 'x-yang-units': 'bits per second' };
     assert.deepEqual(['200M', '1.5 Gbit/s', '7', '3 MB', 'many'].map(text => unscaled(text, rate)), ['200000000', '1500000000', '7', '3 MB', 'many']);
     assert.equal(unscaled('5M', {}), '5M');
+    const key = { type: 'string', pattern: '^[0-9a-f]{12}$' };
+    assert.deepEqual(['465b 5ce8 b199', '46:5b'].map(text => ungrouped(text, key)), ['465b5ce8b199', '46:5b']);
+    assert.equal(ungrouped('465b 5ce8 b199', { type: 'string' }), '465b 5ce8 b199');
   });
 
   it('says values as people do', () => {

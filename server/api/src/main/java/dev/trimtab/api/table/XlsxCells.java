@@ -1,6 +1,7 @@
 package dev.trimtab.api.table;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.Objects;
@@ -11,7 +12,9 @@ import org.dhatim.fastexcel.reader.CellType;
 /** The text that a cell shows. A date is written as in ISO 8601, and a format that would round or group a number is not applied. */
 final class XlsxCells {
     /** A spreadsheet keeps 15 digits of a number. */
-    private static final BigDecimal EXACT_MAX = BigDecimal.TEN.pow(15);
+    private static final MathContext SHOWN = new MathContext(15);
+
+    private static final BigDecimal EXACT_MAX = BigDecimal.TEN.pow(SHOWN.getPrecision());
 
     /** The day after 31 December 9999. */
     private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(2_958_466);
@@ -40,7 +43,7 @@ final class XlsxCells {
         if (written.abs().compareTo(EXACT_MAX) >= 0 || written.scale() >= 20) {
             return "1E+15";
         }
-        BigDecimal number = written.stripTrailingZeros();
+        BigDecimal number = written.round(SHOWN).stripTrailingZeros();
         String format = Objects.requireNonNullElse(cell.getDataFormatString(), "");
         if (number.signum() < 0 || format.length() > FORMAT_CHARS_MAX) {
             return number.toPlainString();
