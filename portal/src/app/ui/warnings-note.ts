@@ -2,14 +2,13 @@ import { Component, computed, input } from '@angular/core';
 import type { Warned } from '../model/api-types';
 import { named } from '../model/objects';
 import { parsePath } from '../model/path';
-import { PlaceLink } from './place-link';
 
 const SHOWN_MAX = 20;
 
 /** The warnings of a change that is not committed yet, and the values that it leaves without effect. Nothing where there are none. */
 @Component({
   selector: 'tt-warnings',
-  imports: [PlaceLink],
+
   template: `
     @if (count()) {
       <section role="status" aria-label="Warnings">
@@ -29,9 +28,8 @@ const SHOWN_MAX = 20;
             <ul>
               @for (one of group.values; track $index) {
                 <li>
-                  <span>{{ one.above }}</span>
-                  <tt-place-link [target]="one.target" [path]="one.object">{{ one.name }}</tt-place-link>
-                  <span>{{ one.rest }}</span>
+                  {{ one.above }}<b>{{ one.name }}</b
+                  >{{ one.rest }}
                 </li>
               }
               @if (group.more > 0) {
@@ -58,7 +56,7 @@ const SHOWN_MAX = 20;
       overflow-wrap: anywhere;
     }
     ul {
-      margin: 0;
+      list-style: disc;
       padding-left: 20px;
     }
   `,
@@ -73,7 +71,7 @@ export class WarningsNote {
       more: all.length - SHOWN_MAX,
       values: all.slice(0, SHOWN_MAX).map(({ target, path, enforced }) => {
         const place = named(target, parsePath(path));
-        return { ...place, target, rest: (place.leaf && `, ${place.leaf}`) + (enforced ? `: ${enforced}` : '') };
+        return { ...place, rest: (place.leaf && `, ${place.leaf}`) + (enforced ? `: ${enforced}` : '') };
       }),
     })),
   );

@@ -41,7 +41,9 @@ export class TargetsFromFile {
     const model = text('model') || (text('version') && `version=${text('version')}`);
     const defaults = [model, ...named, text('defaults')].filter(Boolean).join(',');
     const flags = Object.fromEntries(FLAGS.map(name => [name, data.has(name)]));
-    this.order.set(file.name ? { file, query: { defaults, columns: text('columns'), sheet: text('sheet') || undefined, ...flags } } : undefined);
+    this.order.set(
+      file.name ? { file, query: { defaults, columns: text('columns'), sheet: text('sheet') || undefined, ...flags } } : undefined,
+    );
   }
 
   protected stored(columns: Record<string, string>): string {
