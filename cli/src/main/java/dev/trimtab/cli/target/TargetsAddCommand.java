@@ -43,7 +43,7 @@ final class TargetsAddCommand {
         var columns = add.repeatedOption(
                 "--column HEADING=FIELD",
                 "what a column means, such as 'OOB IP=address', Serial=label:serial or Rack=ignore");
-        var sheet = add.optionOf("--sheet NAME", "the sheet of a workbook", String.class);
+        var sheet = add.optionOf("--sheet TEXT", "the sheet of a workbook", String.class);
         var mapsNames = add.flag("--map-names", "makes valid names: small letters, and hyphens for other characters");
         var skips = add.flag("--skip-without-address", "leaves out rows whose address is empty");
         var updates = add.flag("--update", "gives existing targets the values of the file");

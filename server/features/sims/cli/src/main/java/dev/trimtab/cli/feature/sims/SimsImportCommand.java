@@ -36,7 +36,7 @@ final class SimsImportCommand {
                 "--op-file FILE",
                 "a file with the operator's code OP, for cards that come without OPc; - for standard input",
                 Path.class);
-        var sheet = verb.optionOf("--sheet NAME", "the sheet of a workbook", String.class);
+        var sheet = verb.optionOf("--sheet TEXT", "the sheet of a workbook", String.class);
         var columns = verb.repeatedOption(
                 "--column HEADING=FIELD", "what a column means, such as Subscriber=IMSI, Secret=K or Status=ignore");
         var options = verb.options(new ChangeOptions());
