@@ -25,7 +25,7 @@ public final class XlsxFile {
         return bytes.length > 3 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] == 3;
     }
 
-    /** @param wanted the name of the sheet; empty for the first visible one that has a header */
+    /** Reads the sheet with the wanted name, or for an empty one the first visible sheet that has a header. */
     public static void read(byte[] bytes, String wanted, TableContent file) {
         try (ReadableWorkbook workbook = XlsxArchive.open(bytes)) {
             List<Sheet> visible = workbook.getSheets()
