@@ -8,6 +8,7 @@ import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.AdapterServer;
 import dev.trimtab.adapter.kit.AdapterSettings;
 import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.SystemsHealth;
@@ -60,6 +61,7 @@ class AdapterAlarmsTest {
     };
 
     @Test
+    @SuppressWarnings("try") // the adapter is closed early
     void itsFaultsRiseAndClear(@TempDir Path folder) throws IOException {
         var settings = AdapterSettings.of("127.0.0.1", 0, Files.createDirectory(folder.resolve("adapter")));
         try (var server = new RunningServer(folder, Map.of());
@@ -96,6 +98,17 @@ class AdapterAlarmsTest {
             health.leftBehind(ACME, CORE, List.of("slice 'old'"));
             awaitAlarms.accept(
                     List.of("warning http://core.example of acme has objects of Trimtab that the configuration lacks"));
+
+            health.leftBehind(ACME, CORE, List.of());
+            health.changed(ACME, CORE, new BackendUnavailableException("no answer", new IOException()));
+            awaitAlarms.accept(List.of("major http://core.example of acme is unavailable: no answer"));
+            adapter.close();
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(server.send("GET", "/api/v1/alarms", "")
+                                    .body()
+                                    .at("/alarms/0/beneath/0/qualifier")
+                                    .asText())
+                            .isEqualTo(CORE.toString()));
         }
     }
 }

@@ -18,7 +18,7 @@ public record Grouping(String label, Map<TargetId, String> values) {
     /** The pattern of a label's name. */
     public static final String LABEL = "[a-z0-9.-]{1,63}|trimtab/(name|model|version)";
 
-    /** @param value of the label; empty for targets without it */
+    /** An alarm type, and a value of the label; that is empty for targets without it. */
     public record Key(String type, String value) {
         public String id() {
             return type + ":" + value;

@@ -71,7 +71,7 @@ record MailReceiver(URI address, Route.Mail settings, Login login, String portal
         try {
             boolean isTest = events.getFirst().notice().subject().equals(Notice.TEST);
             var mail = new MimeMessage(Session.getInstance(properties(isTest ? REPLY_TO_TEST : REPLY))) {
-                /** A retry has the same one, so that mailboxes drop the copy. */
+                // A retry has the same one, so that mailboxes drop the copy.
                 @Override
                 protected void updateMessageID() throws MessagingException {
                     String ids = events.stream().map(Notice.Event::id).sorted().collect(Collectors.joining());

@@ -53,6 +53,14 @@ class StatusTest {
     }
 
     @Test
+    void allIsNotWellWhileABackendIsNotInSync() {
+        assertThat(status("{\"fresh\": true, \"well\": false, \"backendsNotInSync\": 2}", "")
+                        .out())
+                .contains("not in sync: 2")
+                .doesNotContain("All is well");
+    }
+
+    @Test
     void aListThatIsNotFreshIsNoVerdict() {
         CommandRun run = status("{\"fresh\": false, \"unchecked\": [\"The check of rules is late.\"]}", "");
 
