@@ -48,7 +48,7 @@ choose() {
             # A node of a cluster that restarts in Kubernetes keeps its name and gets another address.
             options+=(-Dnetworkaddress.cache.ttl=5 -Dsun.net.inetaddr.ttl=5 -Dsun.net.inetaddr.negative.ttl=1)
             ;;
-        'cluster '* | 'restore '* | 'reset-password '* | '--version '* | 'services test' | 'service test')
+        'cluster '* | 'restore '* | 'reset-password '* | '--version '* | 'services test' | 'service test' | 'keys new-file' | 'key new-file')
             program=$server_jar
             options+=("@$distribution/server.options" -Dtrimtab.log.level=WARN)
             ;;

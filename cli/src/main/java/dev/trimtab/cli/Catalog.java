@@ -22,6 +22,7 @@ import dev.trimtab.cli.history.HistoryCommands;
 import dev.trimtab.cli.history.PendingCommands;
 import dev.trimtab.cli.history.TransactionsCommand;
 import dev.trimtab.cli.history.WatchCommand;
+import dev.trimtab.cli.keys.KeyCommands;
 import dev.trimtab.cli.local.LocalCommands;
 import dev.trimtab.cli.model.ModelCommands;
 import dev.trimtab.cli.request.RequestCommands;
@@ -79,6 +80,7 @@ final class Catalog {
             Job.PEOPLE.command(4, "policy", PolicyCommand::of),
             Job.PEOPLE.declare(5, "audit", AuditCommand::declare),
             Job.OPERATE.declare(1, "backup", BackupCommand::declare),
+            Job.OPERATE.declare(4, "keys", KeyCommands::keys).noun("key"),
             TopCommand.hidden(FindBackupCommand.NAME, FindBackupCommand::new),
             TopCommand.hidden(
                     CompleteCommand.NAME, terminal -> new CompleteCommand(terminal, () -> Main.commandLine(terminal))));

@@ -5,6 +5,7 @@ import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.RefusedException;
 import dev.trimtab.contract.identity.IdentityApi;
+import dev.trimtab.contract.keys.KeysApi;
 import dev.trimtab.contract.models.ModelsApi;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.contract.server.ServerApi;
@@ -29,6 +30,7 @@ public final class Names {
             new Names(TargetsApi.GET_DATA.url("system") + "?path=/system/credentials", "credential/name");
     public static final Names GROUPS = new Names(IdentityApi.LIST_USERS.path(), "users/groups");
     public static final Names INSTANCES = new Names(WorkflowsApi.LIST_WORKFLOW_INSTANCES.path(), "instances/id");
+    public static final Names KEYS = new Names(KeysApi.LIST_KEYS.path(), "keys/name");
     public static final Names MEMBERS = new Names(ServerApi.GET_CLUSTER.path(), "nodes/name");
     public static final Names MODELS = new Names(ModelsApi.LIST_MODELS.path(), "models/name");
     public static final Names MODEL_IDS = new Names(ModelsApi.LIST_MODELS.path(), "models/name");

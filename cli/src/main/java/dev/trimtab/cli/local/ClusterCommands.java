@@ -70,10 +70,11 @@ final class ClusterCommands {
         var trusted = issue.option("--trust FILE", "a second CA that the nodes trust, while the CA is changed");
         var folder = issue.option("--into FOLDER", "for the files; default: the current one");
         var days = issue.option("--days DAYS", "how long the certificates are valid, 1 to 3650; default: 730", 730);
+        var hasNewKey = issue.flag("--new-key", "gives the files a new key, before those of the present key file");
         issue.executes(() -> {
             var first = Stream.of(
                     "cluster",
-                    "issue",
+                    hasNewKey.get() ? "issue-new-key" : "issue",
                     ca.get(),
                     trusted.get(),
                     folder.get(),

@@ -18,13 +18,13 @@ public final class LocalCommands {
                 Job.START.command(2, "up", _ -> up()),
                 Job.OPERATE.command(2, "restore", LocalCommands::restore),
                 Job.OPERATE.command(3, "cluster", _ -> ClusterCommands.cluster()),
-                Job.OPERATE.command(4, "reset-password", _ -> resetPassword()),
+                Job.OPERATE.command(5, "reset-password", _ -> resetPassword()),
                 Job.OPERATE.command(
-                        5,
+                        6,
                         "sd-core",
                         _ -> ForwardingCommand.of("sd-core", "Runs the adapter for SD-Core.", Program.SD_CORE)),
                 Job.OPERATE.command(
-                        6,
+                        7,
                         "plugin-host",
                         _ -> ForwardingCommand.of(
                                 "plugin-host",
@@ -76,6 +76,18 @@ public final class LocalCommands {
         var user = reset.optionalArgument("USER", "default: admin", "admin");
         reset.executes(() -> settings.run("reset-password", user.get()));
         return reset;
+    }
+
+    /** {@code keys new-file}. */
+    public static Syntax newKeyFile() {
+        var make = new Syntax("new-file");
+        make.describe(
+                "Writes a key file with a new key, and with the keys of the present one behind it. It overwrites nothing.\n"
+                        + "Run it where the server's settings and key file are.");
+        var settings = make.options(new SettingsOption());
+        var file = make.argument("FILE", "the new file");
+        make.executes(() -> settings.run("new-key-file", file.get()));
+        return make;
     }
 
     /** {@code models compare}. */

@@ -40,7 +40,7 @@ final class ClusterCommand {
      * Gives the exit code.
      *
      * @param words the command, the node's address or an empty text, the seconds to wait for it, and the command's one argument. Or
-     *     {@code new-ca} and a file. Or {@code issue}, the CA's file, a further trusted one or an empty text, the folder, the days and the nodes
+     *     {@code new-ca} and a file. Or {@code issue} or {@code issue-new-key}, the CA's file, a further trusted one or an empty text, the folder, the days and the nodes
      */
     static int run(List<String> words, Optional<Path> file, Consumer<String> warn) {
         Consumer<String> say = line -> System.out.println("trimtab: " + line);
@@ -49,7 +49,7 @@ final class ClusterCommand {
                 NodeFiles.createCa(Path.of(words.getLast()), say);
                 return 0;
             }
-            if (words.getFirst().equals("issue")) {
+            if (words.getFirst().startsWith("issue")) {
                 nodeFiles(words).write(ServerConfig.read(file, System.getenv(), warn), say);
                 return 0;
             }
@@ -75,7 +75,8 @@ final class ClusterCommand {
                 Path.of(words.get(1)),
                 Optional.of(words.get(2)).filter(name -> !name.isEmpty()).map(Path::of),
                 Path.of(words.get(3)),
-                Integer.parseInt(words.get(4)));
+                Integer.parseInt(words.get(4)),
+                words.getFirst().equals("issue-new-key"));
     }
 
     private int run(String name, String argument) throws IOException {

@@ -71,7 +71,7 @@ final class ClusterNode {
                 parts.keep(new NodeClient(tls, cluster.electionTimeout().multipliedBy(4)));
         this.certificates = config.certificates().watch(config.credentials());
         var inventory = new NodeInventory(
-                config.plugins().folder(), config.credentials(), certificates, tls, Clock.systemUTC());
+                config.plugins().folder(), config.credentials(), certificates, tls, roles::keys, Clock.systemUTC());
         parts.keep(instruments.metrics().add(new CertificateMetrics(certificates::ends))::run);
         this.view = new ClusterView(node, roles, routing, client, inventory);
         this.auditCopier = new AuditCopier(
@@ -103,8 +103,8 @@ final class ClusterNode {
 
     private void lead(Standby standby, String member, CloseStack parts) throws IOException {
         standby.audit().shareThrough(auditCopier);
-        Services services = parts.keep(
-                new Services(config, standby, new Services.Host(member, memory, view::status, instruments, say)));
+        Services services = parts.keep(new Services(
+                config, standby, new Services.Host(member, memory, view::status, view::keys, instruments, say)));
         parts.keep(certificates.addStored(services::storedCertificates)::run);
         var heaps = new MemberHeaps(
                 standby.store(), view::heaps, standby.transactions().admission().memory()::heap);

@@ -3,6 +3,7 @@ package dev.trimtab.app;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.feature.alarms.AlarmsFeature;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.feature.approvals.ApprovalsFeature;
@@ -26,9 +27,14 @@ public final class FeatureList {
 
     /** Their makers; {@code access} says what the adapter of a target may reach. */
     public static List<Function<Platform, Feature>> of(
-            Path data, Path credentials, UnrestoredTargets unrestored, Function<TargetId, Access> access) {
+            Path data,
+            Path credentials,
+            UnrestoredTargets unrestored,
+            Function<TargetId, Access> access,
+            KeysFeature.Local keys) {
         return List.of(
                 p -> new CredentialsFeature(p.kernel(), p.changeSets(), credentials),
+                p -> new KeysFeature(p.kernel(), p.base().audit(), p.base().backups(), p.features()::keys, keys),
                 p -> new ServicesFeature(p.kernel(), p.ownership()),
                 p -> new GitOpsFeature(
                         p.kernel(),

@@ -7,6 +7,8 @@ import dev.trimtab.cluster.NodeServices;
 import dev.trimtab.cluster.Routing;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.runtime.CloseStack;
+import dev.trimtab.core.runtime.StartException;
+import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.raft.MemberStore;
 import dev.trimtab.store.raft.RaftMember;
@@ -188,6 +190,11 @@ final class LeadershipManager implements NodeServices, AutoCloseable {
             now.store().resign();
             now.parts().close();
         }
+    }
+
+    /** Empty without a standby. */
+    Optional<NodeKeys> keys() {
+        return Optional.ofNullable(running).map(now -> now.standby().keys());
     }
 
     @Override

@@ -43,12 +43,22 @@ public final class Main {
             System.exit(ClusterCommand.run(words.subList(1, words.size()), file, warn));
         } else if (command.equals("restore") && words.size() == (words.indexOf("--hold") == 1 ? 3 : 2)) {
             System.exit(Restore.run(Path.of(words.getLast()), words.size() == 3, config));
+        } else if (command.equals("new-key-file") && words.size() == 2) {
+            newKeyFile(Path.of(words.getLast()), config);
         } else if (command.equals("reset-password")
                 && words.size() <= 2
                 && !words.getLast().startsWith("-")) {
             System.exit(ResetPassword.run(words.size() == 2 ? words.getLast() : "admin", config));
         } else {
             end(USAGE, "the server takes " + ARGUMENTS + ", not: " + String.join(" ", arguments));
+        }
+    }
+
+    private static void newKeyFile(Path file, Supplier<ServerConfig> config) {
+        try {
+            config.get().dataKey().writeSuccessor(file, Main::say);
+        } catch (StartException e) {
+            end(FAILED, String.valueOf(e.getMessage()));
         }
     }
 

@@ -1,12 +1,13 @@
 package dev.trimtab.app;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.trimtab.access.identity.FirstAccounts;
 import dev.trimtab.api.gnmi.GnmiServer;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.rest.RestServer;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.KeyWrapper;
 import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.instruments.Instruments;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -74,7 +76,12 @@ public final class Server implements AutoCloseable {
         store.onFsync(instruments.metrics()::fsync);
         var _ = failure.thenRun(standby.supervisor()::markDown);
         var host = new Services.Host(
-                NAME, RequestMemory.ofHeap(), () -> ClusterStatus.ofSingleNode(certificates.ends()), instruments, say);
+                NAME,
+                RequestMemory.ofHeap(),
+                () -> ClusterStatus.ofSingleNode(certificates.ends()),
+                () -> ImmutableSortedMap.of(NAME, Optional.of(standby.keys())),
+                instruments,
+                say);
         Services services = parts.keep(new Services(config, standby, host));
         parts.keep(certificates.addStored(services::storedCertificates)::run);
         standby.startControllers();
@@ -88,7 +95,8 @@ public final class Server implements AutoCloseable {
 
     private RaftConfigStore openStore(ServerConfig config, Path data, Consumer<String> say) {
         boolean isNew = !RaftConfigStore.isIn(data);
-        DataKey key = isNew ? config.dataKey().readOrMake() : config.dataKey().read();
+        KeyWrapper key =
+                isNew ? config.dataKey().readOrMake() : config.dataKey().read();
         RaftConfigStore store = parts.keep(RaftConfigStore.open(RaftSettings.singleNode(data, key)
                 .withTimeouts(START_MAX, config.limits().commitTimeout())));
         FirstAccounts.ensure(store).ifPresent(password -> say.accept(FirstAccounts.announcement("admin", password)));

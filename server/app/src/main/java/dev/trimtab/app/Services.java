@@ -11,6 +11,7 @@ import dev.trimtab.api.feature.Features;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.CredentialFile;
@@ -27,8 +28,11 @@ import dev.trimtab.plugins.PluginFolder;
 import dev.trimtab.southbound.Southbound;
 import dev.trimtab.southbound.adapter.AdapterHost;
 import dev.trimtab.southbound.adapter.Adapters;
+import dev.trimtab.store.backup.BackupSchedule;
 import dev.trimtab.store.backup.Backups;
 import dev.trimtab.store.backup.ScheduledBackups;
+import dev.trimtab.store.keys.DataKeys;
+import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.raft.RaftConfigStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -58,12 +63,14 @@ final class Services implements AutoCloseable {
      * What the process gives to each set of services that it starts.
      *
      * @param name of this node, noted with the mastership of each target
+     * @param keys those of all members
      * @param say gets the sentences that the operator must see
      */
     record Host(
             String name,
             RequestMemory memory,
             Supplier<ClusterStatus> cluster,
+            Supplier<SortedMap<String, Optional<NodeKeys>>> keys,
             Instruments instruments,
             Consumer<String> say) {}
 
@@ -85,14 +92,22 @@ final class Services implements AutoCloseable {
                             store,
                             store.generation(),
                             credentials(),
-                            store.key(),
+                            store.keyring(),
                             store::confirmLeadership)));
             Southbound southbound = southbound(host, node);
             standby.plugins().start(report);
 
             this.features = parts.keep(new Features(
                     infrastructure(southbound, node),
-                    FeatureList.of(config.data(), config.credentials(), southbound.unrestored(), host::access)));
+                    FeatureList.of(
+                            config.data(),
+                            config.credentials(),
+                            southbound.unrestored(),
+                            host::access,
+                            new KeysFeature.Local(
+                                    new DataKeys(store.reencryption(), node.keys(), clock),
+                                    config.credentials(),
+                                    config.backups().map(BackupSchedule::folder)))));
             this.platform = features.platform();
             startControllers(southbound, node);
         } catch (IOException | RuntimeException e) {
@@ -156,12 +171,12 @@ final class Services implements AutoCloseable {
                 new Backups(
                         authorizer,
                         targets,
-                        store.key(),
+                        store.keyring(),
                         List.of(
                                 standby.checkpoints().afterErasures(store),
                                 store,
                                 standby.checkpoints(),
-                                new AuditBackup(standby.audit(), store.key()))),
+                                new AuditBackup(standby.audit(), store.keyring()))),
                 Identities.of(
                         store, authorizer, Tokens.open(store, tokenSettings, clock), foreign, standby.audit(), clock),
                 oidc.map(OpenIdConnect::signIns),

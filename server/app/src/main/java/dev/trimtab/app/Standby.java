@@ -20,6 +20,9 @@ import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.plugins.ModelPlugins;
 import dev.trimtab.southbound.RecentSnapshots;
 import dev.trimtab.southbound.Southbound;
+import dev.trimtab.southbound.adapter.EncryptedCacheFile;
+import dev.trimtab.store.keys.KeyRewrite;
+import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.raft.RaftConfigStore;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
@@ -53,6 +56,7 @@ final class Standby implements AutoCloseable {
     private final TransactionService transactions;
     private final RecentSnapshots recent;
     private final Retention retention;
+    private final KeyRewrite keys;
     private volatile Supplier<Collection<TargetSnapshot>> held;
 
     /** Returns when the configurations are restored. The caller closes {@code loading} and {@code store}, after this. */
@@ -61,14 +65,19 @@ final class Standby implements AutoCloseable {
         this.store = store;
         Path data = config.data();
         Targets targets = loading.targets();
-        this.checkpoints = new CheckpointFolder(data.resolve("checkpoints"), store.key());
+        this.checkpoints = new CheckpointFolder(data.resolve("checkpoints"), store.keyring());
         this.recent = new RecentSnapshots(store, targets);
         this.held = recent::held;
         this.retention = new Retention(store, targets, checkpoints, clock);
+        this.keys = new KeyRewrite(
+                store.reencryption(),
+                checkpoints,
+                config.dataKey().watch(),
+                () -> EncryptedCacheFile.rewriteAll(config.adapters().cache(), store.keyring()));
         try {
             Models models = loading.models();
             Authorizer authorizer = loading.authorizer();
-            AuditBackup.unpack(data.resolve("audit"), store.key());
+            AuditBackup.unpack(data.resolve("audit"), store.keyring());
             this.audit = parts.keep(AuditLog.open(data.resolve("audit"), config.audit(), authorizer, clock));
             this.terms = config.cluster().isPresent() ? OwnTerms.in(data.resolve("audit")) : OwnTerms.ALL;
             audit.follow(store, terms);
@@ -102,6 +111,7 @@ final class Standby implements AutoCloseable {
         retention.keepFor(audit::firstNeeded);
         retention.keepFor(ConfirmedCommits.firstNeeded(store));
         supervise(retention.controller(RETENTION_POLL));
+        supervise(keys);
         supervise(Periodic.onEveryNode("disk-space", DISK_POLL, store::requireDiskSpace));
     }
 
@@ -151,6 +161,10 @@ final class Standby implements AutoCloseable {
 
     CheckpointFolder checkpoints() {
         return checkpoints;
+    }
+
+    NodeKeys keys() {
+        return keys.status();
     }
 
     AuditLog audit() {

@@ -2,7 +2,7 @@ package dev.trimtab.app;
 
 import dev.trimtab.access.identity.Format1Users;
 import dev.trimtab.app.start.ServerConfig;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.KeyWrapper;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.raft.Format1Migration;
 import java.io.IOException;
@@ -29,7 +29,7 @@ final class Upgrade {
         var migration = new Format1Migration(config.data());
         if (migration.isNeeded()) {
             say.accept("migrating the data folder " + config.data().toAbsolutePath() + " from format 1");
-            DataKey key = migration.isFormat1()
+            KeyWrapper key = migration.isFormat1()
                     ? config.dataKey().readOrMake()
                     : config.dataKey().read();
             migration.run(key, store -> Format1Users.copy(config.data(), store));

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.start.DataKeyFile;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.log.backup.BackupFile;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.FileKeys;
 import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +100,7 @@ class BackupTest {
         Path data = folder.resolve("data");
 
         assertThatIOException()
-                .isThrownBy(() -> new BackupFile(backup).restore(data, DataKey.random()))
+                .isThrownBy(() -> new BackupFile(backup).restore(data, FileKeys.random()))
                 .withMessageContaining("another key");
 
         assertThat(data).doesNotExist();

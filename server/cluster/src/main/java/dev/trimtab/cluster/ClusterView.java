@@ -1,16 +1,20 @@
 package dev.trimtab.cluster;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.cluster.status.Answer;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.cluster.status.Inventory;
 import dev.trimtab.cluster.status.NodeStatus;
+import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.node.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the members how they are. It needs no leader. Thread-safe. */
@@ -53,17 +57,29 @@ public final class ClusterView {
 
     /** The heap of each member, by its name; empty for one that does not tell now. */
     public Map<String, OptionalLong> heaps() {
+        return Maps.transformValues(
+                inventories(),
+                one -> one.map(own -> OptionalLong.of(own.heapBytes())).orElseGet(OptionalLong::empty));
+    }
+
+    /** The same for their keys. */
+    public SortedMap<String, Optional<NodeKeys>> keys() {
+        return Maps.transformValues(inventories(), one -> one.map(Inventory::keys));
+    }
+
+    private SortedMap<String, Optional<Inventory>> inventories() {
         NodeStatus self = self();
-        return NodeClient.askAll(self.members(), member -> ask(member, self)).stream()
-                .collect(Collectors.toMap(reply -> reply.member().name(), Reply::heap));
+        SortedMap<String, Optional<Inventory>> all = new TreeMap<>();
+        NodeClient.askAll(self.members(), member -> ask(member, self))
+                .forEach(reply -> all.put(
+                        reply.member().name(),
+                        Optional.ofNullable(reply.answer())
+                                .map(answer -> answer.node().inventory())));
+        return all;
     }
 
     /** A member's answer, or why there is none. */
     private record Reply(NodeStatus.Member member, @Nullable Answer answer, String problem) {
-        OptionalLong heap() {
-            Inventory inventory = answer == null ? null : answer.node().inventory();
-            return inventory == null ? OptionalLong.empty() : OptionalLong.of(inventory.heapBytes());
-        }
 
         ClusterStatus.Node among(List<Answer> all) {
             return answer == null ? ClusterStatus.Node.unreachable(member, problem) : answer.among(all);

@@ -27,7 +27,7 @@ public final class LocalNode implements AutoCloseable {
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
     private final ClusterSettings settings;
     private final ClusterTls tls;
-    private final String keyId;
+
     private final MemberFolder folder;
     private volatile @Nullable Membership membership;
     private volatile @Nullable RaftMember member;
@@ -39,7 +39,7 @@ public final class LocalNode implements AutoCloseable {
     public LocalNode(ClusterSettings settings, ClusterTls tls, RaftSettings store) {
         this.settings = settings;
         this.tls = tls;
-        this.keyId = store.key().id();
+
         this.folder = MemberFolder.open(settings, store);
         try {
             Optional<Membership> known = folder.membership();
@@ -175,7 +175,7 @@ public final class LocalNode implements AutoCloseable {
     }
 
     String keyId() {
-        return keyId;
+        return folder.keyId();
     }
 
     /** Notes why it has not joined; returns whether that is news. */

@@ -35,6 +35,16 @@ final class AdminClient implements AutoCloseable {
         return answer(request(method, path, body).header("Prefer", "wait=60"), status -> status < 300 && status != 202);
     }
 
+    /** Reads an answer to its end, and keeps nothing of it. */
+    void download(String path) {
+        int status = client.sendAsync(request("GET", path, "").build(), BodyHandlers.discarding())
+                .join()
+                .statusCode();
+        if (status != 200) {
+            throw new IllegalStateException(path + " answered " + status);
+        }
+    }
+
     private HttpRequest.Builder request(String method, String path, String body) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .header("Authorization", authorization)

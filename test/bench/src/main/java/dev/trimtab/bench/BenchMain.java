@@ -112,6 +112,9 @@ public final class BenchMain {
         if (isAsked(names, "fleet.")) {
             new FleetBench(folder).run(name -> isAsked(names, name), show);
         }
+        if (isAsked(names, "keys.")) {
+            new KeysBench(folder).run(show);
+        }
         if (isAsked(names, "models.")) {
             new ModelsBench(folder, Fsync.measure(folder)).run(name -> isAsked(names, name), show);
             new OpenConfigBench(folder).run(name -> isAsked(names, name), show);

@@ -9,7 +9,7 @@ import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.checkpoint.CheckpointFolder;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.FileKeys;
 import dev.trimtab.core.log.retention.Retention;
 import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.read.ReadService;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class Engine implements AutoCloseable {
     private static final TargetId TARGET = new TargetId("bench");
     private static final Principal ADMIN = new Principal("bench", Set.of("administrator"), "local");
-    private static final DataKey KEY = DataKey.random();
+    private static final FileKeys KEY = FileKeys.random();
     private static final int ENTRIES_AT_ONCE = 5000;
     /** From one changed entry to the next, so that no two of them are neighbours in memory; no divisor of the number of entries. */
     private static final int STEP = 7919;
@@ -68,10 +68,11 @@ final class Engine implements AutoCloseable {
         ServedModel served = ServedModel.of(workload.load());
         var authorizer = PolicyAuthorizer.inProcess(targets);
         long began = System.nanoTime();
-        store = RaftConfigStore.open(RaftSettings.singleNode(folder, KEY));
+        var opened = RaftConfigStore.open(RaftSettings.singleNode(folder, KEY));
+        store = opened;
         var models = new Models(ServedModel.of(SystemModel.load()), List.of(served));
         past = new PastService(store, models, new ReadService(targets, authorizer));
-        var checkpoints = new CheckpointFolder(folder.resolve("checkpoints"), KEY);
+        var checkpoints = new CheckpointFolder(folder.resolve("checkpoints"), opened.keyring());
         var service =
                 new TransactionService(store, models, Plugins.NONE, targets, authorizer, Clock.systemUTC(), settings);
         try {

@@ -42,10 +42,8 @@ final class FleetBench {
     }
 
     void run(Predicate<String> isAsked, Consumer<Row> show) {
-        List<Row> few = measure(DEVICES / 10, isAsked);
-        few.forEach(show);
-        List<Row> many = measure(DEVICES, isAsked);
-        many.forEach(show);
+        List<Row> few = measure(DEVICES / 10, isAsked, show);
+        List<Row> many = measure(DEVICES, isAsked, show);
         for (int i = 0; i < many.size(); i++) {
             Row row = many.get(i);
             double growth = row.value() / few.get(i).value();
@@ -64,15 +62,15 @@ final class FleetBench {
         }
     }
 
-    private List<Row> measure(int size, Predicate<String> isAsked) {
+    private List<Row> measure(int size, Predicate<String> isAsked, Consumer<Row> show) {
         Path place = folder.resolve("fleet-" + size);
         List<Row> rows = new ArrayList<>();
         try (var fleet = new Fleet(place, size)) {
             if (isAsked.test("fleet.server.")) {
-                rows.addAll(server(fleet, place.resolve("server")));
+                server(fleet, place.resolve("server")).forEach(show.andThen(rows::add));
             }
             if (isAsked.test("fleet.fail-over.")) {
-                rows.addAll(failOver(fleet, place.resolve("cluster")));
+                failOver(fleet, place.resolve("cluster")).forEach(show.andThen(rows::add));
             }
             return rows;
         } catch (IOException e) {
@@ -231,12 +229,11 @@ final class FleetBench {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    private static void await(BooleanSupplier isDone) {
+    static void await(BooleanSupplier isDone) {
         long start = System.nanoTime();
         while (!isDone.getAsBoolean()) {
             if (secondsSince(start) > PATIENCE.toSeconds()) {
-                throw new IllegalStateException(
-                        "the devices are not in sync after " + PATIENCE.toMinutes() + " minutes");
+                throw new IllegalStateException("the server is not done after " + PATIENCE.toMinutes() + " minutes");
             }
             LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
         }

@@ -12,6 +12,7 @@ import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.fixtures.demo.Clients;
 import dev.trimtab.testing.Jars;
+import dev.trimtab.testing.OldCiphertext;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -23,11 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data folders and backups that earlier releases wrote open whole. Each release was killed after its last change. */
 @Tag("integration")
@@ -74,7 +78,7 @@ class StoredDataTest {
         Path data = Release.FORMAT_1.unpackStored(folder).resolve("data");
         ServerStart.upgrade(ServerConfig.parse(Map.of("data", data.toString())), _ -> {});
         Path built = Files.createDirectories(data.resolve("migrating/data"));
-        for (String name : List.of("transactions", "origin", "FORMAT")) {
+        for (String name : List.of("transactions", "origin", "keyring", "FORMAT")) {
             Files.move(data.resolve(name), built.resolve(name));
         }
         Files.writeString(data.resolve("FORMAT"), "trimtab-store 1, migrated but for the last step\n");
@@ -109,7 +113,7 @@ class StoredDataTest {
             assertRecordsOfFormat2(server);
         }
 
-        assertThat(folder.resolve("data/FORMAT")).content().startsWith("trimtab-store 5 ");
+        assertThat(folder.resolve("data/FORMAT")).hasContent("trimtab-store 6");
     }
 
     /** The member was killed while a commit waited for confirmation. */
@@ -141,6 +145,45 @@ class StoredDataTest {
             assertWhole(server);
             assertRecordsOfFormat2(server);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("earlierData")
+    void earlierDataMovesToANewKey(Release release, Source source) throws IOException {
+        release.unpackStored(folder);
+        try (CurrentServer server = source.open(release, folder)) {
+            Path data = folder.resolve(source == Source.MEMBER ? "member/data" : "data");
+            var old = new OldCiphertext().add(data);
+            await().atMost(TIMEOUT)
+                    .until(() -> server.clients()
+                                    .rest("POST", "/api/v1/keys/data/rotate", "", "")
+                                    .status()
+                            == 200);
+            await().atMost(TIMEOUT.multipliedBy(2))
+                    .until(() ->
+                            server.get("/api/v1/keys").path("older-data-keys").isEmpty());
+
+            assertThat(old.in(data)).allMatch(file -> file.matches("(format-1|git)/.*"), "is not encrypted");
+            assertThat(server.get("/aether/v2.1.x/acme/traffic-class/gold/pdb?revision=1")
+                            .toString())
+                    .contains("150");
+            assertThat(server.get("/api/v1/keys").path("warnings")).isEmpty();
+        }
+    }
+
+    /** The usual run takes the newest release as a member, and the oldest backup. */
+    static Stream<Arguments> earlierData() {
+        return Stream.of(
+                        Arguments.of(Release.VERSION_0_4_0, Source.MEMBER),
+                        Arguments.of(Release.FORMAT_2, Source.BACKUP),
+                        Arguments.of(Release.FORMAT_1, Source.FOLDER),
+                        Arguments.of(Release.FORMAT_2, Source.FOLDER),
+                        Arguments.of(Release.FORMAT_3, Source.FOLDER),
+                        Arguments.of(Release.FORMAT_3, Source.MEMBER),
+                        Arguments.of(Release.VERSION_0_4_0, Source.FOLDER),
+                        Arguments.of(Release.VERSION_0_4_0, Source.BACKUP),
+                        Arguments.of(Release.FORMAT_5, Source.FOLDER))
+                .limit(Scale.of(2, 9));
     }
 
     private void killWhenThereIs(String file, int delayMillis) throws Exception {

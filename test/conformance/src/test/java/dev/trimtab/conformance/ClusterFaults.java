@@ -8,6 +8,7 @@ import dev.trimtab.cluster.ClusterException;
 import dev.trimtab.cluster.NodeCommand;
 import dev.trimtab.cluster.status.NodeStatus;
 import dev.trimtab.fixtures.server.LocalCluster;
+import dev.trimtab.testing.OldCiphertext;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,7 +37,8 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         LOST_VOTE,
         LOST_DISK,
         REPLACED_LEADER,
-        ROLLING_RESTART
+        ROLLING_RESTART,
+        KILL_DURING_KEY_CHANGE
     }
 
     void cause(Fault fault, int leader) throws Exception {
@@ -57,6 +59,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
             case PAUSE_LEADER -> whileCutOff(leader, cluster.process(leader)::freeze, cluster.process(leader)::thaw);
             case ISOLATE_LEADER -> whileCutOff(leader, () -> faulty.isolate(leader), faulty::heal);
             case LEADER_RETURNS_AFTER_TWO_ELECTIONS -> returnAfterTwoElections(leader);
+            case KILL_DURING_KEY_CHANGE -> changeKeys(leader, either);
             case FULL_DISK -> fillDisk(either);
             case ROLLING_RESTART -> cluster.nodes().forEach(this::restart);
         }
@@ -67,6 +70,25 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         load.awaitWritesAt(faulty.others(node));
         meanwhile.run();
         start(List.of(node));
+    }
+
+    /** Two changes, each with a kill while the nodes rewrite their files. */
+    private void changeKeys(int leader, int other) throws Exception {
+        var old = new OldCiphertext().add(faulty.data(leader));
+        for (int node : List.of(leader, other)) {
+            faulty.untilAnswered(cluster.nodes(), clients -> clients.rest("POST", "/api/v1/keys/data/rotate", "", ""));
+            whileKilled(node, () -> {});
+        }
+        await().atMost(SETTLED.multipliedBy(2))
+                .until(() -> faulty.untilAnswered(
+                                cluster.nodes(), clients -> clients.rest("GET", "/api/v1/keys", "", ""))
+                        .path("older-data-keys")
+                        .isEmpty());
+        for (int node : cluster.nodes()) {
+            assertThat(old.in(faulty.data(node)))
+                    .as("files of node %d with the old key", node)
+                    .isEmpty();
+        }
     }
 
     private void start(List<Integer> nodes) {

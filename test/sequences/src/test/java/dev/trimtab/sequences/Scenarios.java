@@ -6,6 +6,8 @@ import com.google.common.io.Resources;
 import dev.trimtab.api.sequence.Scenario;
 import dev.trimtab.api.sequence.Sequences;
 import dev.trimtab.app.FeatureList;
+import dev.trimtab.app.keys.KeysFeature;
+import dev.trimtab.core.log.encryption.KeyLog;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
@@ -13,13 +15,16 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import dev.trimtab.store.keys.DataKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -39,9 +44,17 @@ final class Scenarios {
     static Sequences sequences(String scenario, Path folder) {
         return new Sequences(
                 LOADED.computeIfAbsent(scenario, Scenarios::load),
-                (data, unrestored) -> FeatureList.of(data, data, unrestored, _ -> {
-                    throw new IllegalStateException("no scenario has an adapter");
-                }),
+                (data, unrestored) -> FeatureList.of(
+                        data,
+                        data,
+                        unrestored,
+                        _ -> {
+                            throw new IllegalStateException("no scenario has an adapter");
+                        },
+                        new KeysFeature.Local(
+                                new DataKeys(KeyLog.inMemory(), TreeMap::new, InstantSource.system()),
+                                data,
+                                Optional.empty())),
                 folder);
     }
 

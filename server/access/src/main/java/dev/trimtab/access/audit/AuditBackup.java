@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.io.ByteStreams;
 import dev.trimtab.core.log.backup.BackupPart;
 import dev.trimtab.core.log.backup.BackupWriter;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
@@ -32,10 +32,10 @@ public final class AuditBackup implements BackupPart {
     private static final Pattern NAME = Pattern.compile("([0-9a-f]{32})(?:\\.(\\d{1,19})\\.(\\d{1,18}))?\\.packed");
 
     private final AuditLog audit;
-    private final DataKey key;
+    private final Keyring key;
 
     /** It comes after the store among the parts of a backup, so that it has the events of its transactions. */
-    public AuditBackup(AuditLog audit, DataKey key) {
+    public AuditBackup(AuditLog audit, Keyring key) {
         this.audit = audit;
         this.key = key;
     }
@@ -71,7 +71,7 @@ public final class AuditBackup implements BackupPart {
     }
 
     /** Makes copies of what a restore has put into the folder of an audit log. After a crash it goes on with the rest. */
-    public static void unpack(Path folder, DataKey key) throws IOException {
+    public static void unpack(Path folder, Keyring key) throws IOException {
         if (Files.notExists(folder)) {
             return;
         }

@@ -7,11 +7,16 @@ import dev.trimtab.connections.CredentialsException;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The credentials of a server: its folders, and those in the store. A folder wins, and the files of the two are never mixed. Thread-safe. */
 public final class ServerCredentials implements CredentialSource {
@@ -45,6 +50,19 @@ public final class ServerCredentials implements CredentialSource {
                 .map(text -> Credentials.of(name, CredentialList.files(text)))
                 .orElseThrow(() -> new CredentialsException("the server's folder of credentials has no folder '" + name
                         + "', and none of that name are stored"));
+    }
+
+    /** The names of all, stored or in a folder. */
+    public SortedSet<String> names() throws IOException {
+        SortedSet<String> names =
+                new TreeSet<>(CredentialList.committed(targets).names());
+        try (Stream<Path> all = Files.isDirectory(folders) ? Files.list(folders) : Stream.empty()) {
+            all.filter(Files::isDirectory)
+                    .map(folder -> folder.getFileName().toString())
+                    .filter(name -> !name.startsWith("."))
+                    .forEach(names::add);
+        }
+        return names;
     }
 
     /** The files of stored credentials that are in use and have a name of certificates, each by {@code NAME/FILE}. */

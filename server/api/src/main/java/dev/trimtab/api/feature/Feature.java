@@ -10,6 +10,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.port.action.Actions;
 import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.transaction.CommitObserver;
@@ -86,6 +87,11 @@ public interface Feature extends RestExtension, AutoCloseable {
 
     /** Adds its functions of workflows, and workflows that run without being configured. */
     default void workflows(Library library) {}
+
+    /** Its keys in the store. */
+    default List<RotatingKey> keys() {
+        return List.of();
+    }
 
     /** Its alarm sources. */
     default List<AlarmSource> alarms() {

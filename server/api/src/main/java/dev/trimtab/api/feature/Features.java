@@ -8,6 +8,7 @@ import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.platform.TemplateVersions;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.CloseStack;
 import dev.trimtab.core.transaction.CommitPorts;
@@ -87,6 +88,11 @@ public final class Features implements FeaturePorts, AutoCloseable {
     @Override
     public List<AlarmSource> alarms() {
         return gather(Feature::alarms);
+    }
+
+    @Override
+    public List<RotatingKey> keys() {
+        return gather(Feature::keys);
     }
 
     @Override

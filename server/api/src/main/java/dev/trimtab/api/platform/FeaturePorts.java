@@ -3,6 +3,7 @@ package dev.trimtab.api.platform;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -20,6 +21,8 @@ public interface FeaturePorts {
     List<OwnerSource> owners();
 
     List<AlarmSource> alarms();
+
+    List<RotatingKey> keys();
 
     UnfinishedWork unfinishedWork();
 

@@ -179,7 +179,7 @@ public final class RestFixture implements AutoCloseable {
                         new Backups(
                                 authorizer,
                                 targets,
-                                TestKey.KEY,
+                                TestKey.RING,
                                 List.of(() -> out -> out.add("file", new byte[1000]))),
                         identities,
                         Optional.empty(),

@@ -105,7 +105,7 @@ public final class Leader implements AutoCloseable {
                         transactions,
                         southbound,
                         Set.of(),
-                        new Backups(authorizer, targets, TestKey.KEY, List.of()),
+                        new Backups(authorizer, targets, TestKey.RING, List.of()),
                         Identities.of(
                                 store,
                                 authorizer,

@@ -1,17 +1,26 @@
 package dev.trimtab.app.start;
 
 import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.FileKeys;
+import dev.trimtab.core.log.encryption.KeyWrapper;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.NodeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The file with the key by which a data folder and its backups are encrypted; it lies in neither of them. */
+/** The file that opens a data folder and its backups; it lies in neither of them. It has one key on each line, the newest first, or is a node file. */
 public record DataKeyFile(Path path) {
 
     /**
@@ -19,7 +28,7 @@ public record DataKeyFile(Path path) {
      *
      * @throws StartException in one sentence, if it is not there or is no key
      */
-    public DataKey read() {
+    public FileKeys read() {
         return find().orElseThrow(
                         () -> new StartException(
                                 "the key file " + path
@@ -27,15 +36,15 @@ public record DataKeyFile(Path path) {
     }
 
     /** Reads the key of a cluster. A node never makes one: all must have the same. */
-    public DataKey readShared() {
+    public FileKeys readShared() {
         return find().orElseThrow(() -> new StartException("the key file " + path
                 + " is missing, and all nodes of a cluster need the same: copy it here, or use a node file of"
                 + " 'trimtab cluster issue'"));
     }
 
     /** Makes a key for new data; one that is there already is used. */
-    public DataKey readOrMake() {
-        return find().orElseGet(this::make);
+    public FileKeys readOrMake() {
+        return find().orElseGet(() -> create(FileKeys.random()));
     }
 
     /** What the operator is told when data is encrypted for the first time. */
@@ -44,14 +53,46 @@ public record DataKeyFile(Path path) {
                 + " ; keep a copy elsewhere, for without it nobody can read the data or a backup";
     }
 
-    /** The key as a node file gets it. */
-    byte[] bytes() {
-        return content().map(DataKeyFile::decode).orElseThrow();
+    /** {@code trimtab keys new-file}: writes a key file with a new key, and with this one's behind it. It overwrites nothing. */
+    public void writeSuccessor(Path file, Consumer<String> say) {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new StartException(file + " exists already, and nothing was written: name another file");
+        }
+        FileKeys next = withNewKey(read());
+        if (content().filter(text -> !new NodeFile(text).dataKeys().isEmpty()).isPresent()) {
+            throw new StartException(path + " is a node file: make new ones with 'trimtab cluster issue --new-key'");
+        }
+        new DataKeyFile(file).create(next);
+        say.accept(file + " has the new key " + next.id() + ", and the earlier ones for earlier backups");
+        say.accept("keep a copy of it elsewhere, and then put it in the place of " + path
+                + "; a running server notices that");
     }
 
-    private Optional<DataKey> find() {
+    FileKeys withNewKey(FileKeys keys) {
+        if (keys.keys().size() == FileKeys.KEYS_MAX) {
+            throw new StartException("the key file " + path + " has " + FileKeys.KEYS_MAX
+                    + " keys: remove the last ones, which only old backups need");
+        }
+        return keys.withNewKey();
+    }
+
+    /** Reads it again whenever its time has changed. */
+    public Supplier<KeyWrapper> watch() {
+        var last = new AtomicReference<Map.Entry<Long, KeyWrapper>>();
+        return () -> {
+            long time = path.toFile().lastModified();
+            Map.Entry<Long, KeyWrapper> known = last.get();
+            if (known == null || known.getKey() != time) {
+                known = Map.entry(time, read());
+                last.set(known);
+            }
+            return known.getValue();
+        };
+    }
+
+    private Optional<FileKeys> find() {
         try {
-            return content().map(DataKeyFile::decode).map(DataKey::new);
+            return content().map(DataKeyFile::decode);
         } catch (IllegalArgumentException _) { // without the content
             throw new StartException("the key file " + path + " does not hold a key: put the right one there");
         }
@@ -65,25 +106,25 @@ public record DataKeyFile(Path path) {
         }
     }
 
-    /** The file has the key alone, or is a node file. */
-    private static byte[] decode(byte[] text) {
-        return Base64.getDecoder()
-                .decode(new NodeFile(text)
-                        .dataKey()
-                        .orElseGet(() -> new String(text, StandardCharsets.US_ASCII).strip()));
+    private static FileKeys decode(byte[] text) {
+        List<String> ofNode = new NodeFile(text).dataKeys();
+        Stream<String> keys = ofNode.isEmpty() ? new String(text, StandardCharsets.US_ASCII).lines() : ofNode.stream();
+        return new FileKeys(keys.map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> new DataKey(Base64.getDecoder().decode(line)))
+                .toList());
     }
 
-    private DataKey make() {
-        byte[] key = new byte[DataKey.BYTES];
-        new SecureRandom().nextBytes(key);
+    private FileKeys create(FileKeys keys) {
+        String text = keys.keys().stream()
+                .map(key -> (keys.keys().size() > 1 ? "# key " + key.id() + "\n" : "")
+                        + Base64.getEncoder().encodeToString(key.bytes()) + "\n")
+                .collect(Collectors.joining());
         try {
-            new PrivateFile(path)
-                    .create((Base64.getEncoder().encodeToString(key) + "\n").getBytes(StandardCharsets.US_ASCII));
-            return new DataKey(key);
+            new PrivateFile(path).create(text.getBytes(StandardCharsets.US_ASCII));
+            return keys;
         } catch (IOException e) {
             throw new StartException("the key file " + path + " cannot be written: " + e.getMessage(), e);
-        } finally {
-            Arrays.fill(key, (byte) 0);
         }
     }
 }

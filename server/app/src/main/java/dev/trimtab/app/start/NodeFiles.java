@@ -1,6 +1,7 @@
 package dev.trimtab.app.start;
 
 import dev.trimtab.connections.CertifiedKey;
+import dev.trimtab.core.log.encryption.FileKeys;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.NodeAddress;
@@ -27,8 +28,10 @@ import java.util.stream.Stream;
  * @param trusted a file with further CA certificates that the nodes trust
  * @param folder for the node files
  * @param days how long the certificates are valid, 1 to 3,650
+ * @param hasNewKey whether the files get a new key before those of the present key file
  */
-public record NodeFiles(List<NodeAddress> nodes, Path ca, Optional<Path> trusted, Path folder, int days) {
+public record NodeFiles(
+        List<NodeAddress> nodes, Path ca, Optional<Path> trusted, Path folder, int days, boolean hasNewKey) {
     private static final int DAYS_MAX = 3650;
 
     public NodeFiles {
@@ -51,7 +54,11 @@ public record NodeFiles(List<NodeAddress> nodes, Path ca, Optional<Path> trusted
                     + " name the cluster's with --ca");
         }
         Optional<ClusterCa> existing = Files.notExists(ca) ? Optional.empty() : Optional.of(readCa());
-        byte[] dataKey = dataKey(config, say);
+        FileKeys dataKey = dataKey(config, say);
+        if (hasNewKey) {
+            dataKey = config.dataKey().withNewKey(dataKey);
+            say.accept("the files have the new key " + dataKey.id() + " too; keep a copy of one elsewhere");
+        }
         if (existing.isEmpty()) {
             createCa(ca, say);
         }
@@ -84,7 +91,7 @@ public record NodeFiles(List<NodeAddress> nodes, Path ca, Optional<Path> trusted
     }
 
     /** A new key is made only where there is no data that needs the old one. */
-    private static byte[] dataKey(ServerConfig config, Consumer<String> say) throws IOException {
+    private static FileKeys dataKey(ServerConfig config, Consumer<String> say) throws IOException {
         DataKeyFile file = config.dataKey();
         if (Files.notExists(file.path()) && config.cluster().isEmpty() && isEmpty(config.data())) {
             var _ = file.readOrMake();
@@ -93,7 +100,7 @@ public record NodeFiles(List<NodeAddress> nodes, Path ca, Optional<Path> trusted
             var _ = file.read();
             say.accept("the data key is that of " + file.path());
         }
-        return file.bytes();
+        return file.read();
     }
 
     private static boolean isEmpty(Path data) throws IOException {

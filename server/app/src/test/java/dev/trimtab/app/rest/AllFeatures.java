@@ -4,10 +4,16 @@ import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.platform.Platform;
 import dev.trimtab.api.rest.RestFixture;
 import dev.trimtab.app.FeatureList;
+import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.encryption.KeyLog;
 import dev.trimtab.southbound.UnrestoredTargets;
+import dev.trimtab.store.keys.DataKeys;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The REST fixture with the features of production. */
@@ -19,8 +25,16 @@ public final class AllFeatures {
     }
 
     static List<Function<Platform, Feature>> of(Path folder) {
-        return FeatureList.of(folder, folder, new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}), _ -> {
-            throw new IllegalStateException("these tests have no adapters");
-        });
+        return FeatureList.of(
+                folder,
+                folder,
+                new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}),
+                _ -> {
+                    throw new IllegalStateException("these tests have no adapters");
+                },
+                new KeysFeature.Local(
+                        new DataKeys(KeyLog.inMemory(), TreeMap::new, InstantSource.system()),
+                        folder,
+                        Optional.empty()));
     }
 }

@@ -43,7 +43,8 @@ class NodeFilesTest {
     }
 
     private Path issue(String into, String ca, int days, ServerConfig config) throws IOException {
-        new NodeFiles(nodes, folder.resolve(ca), Optional.empty(), folder.resolve(into), days).write(config, _ -> {});
+        new NodeFiles(nodes, folder.resolve(ca), Optional.empty(), folder.resolve(into), days, false)
+                .write(config, _ -> {});
         return folder.resolve(into).resolve("a.example.org.pem");
     }
 

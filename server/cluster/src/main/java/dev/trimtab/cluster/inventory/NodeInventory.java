@@ -3,6 +3,7 @@ package dev.trimtab.cluster.inventory;
 import com.google.common.base.Suppliers;
 import dev.trimtab.cluster.status.CertificateEnd;
 import dev.trimtab.cluster.status.Inventory;
+import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.node.ClusterTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -19,12 +21,19 @@ public final class NodeInventory implements Supplier<Inventory> {
     private final Path credentials;
     private final Certificates certificates;
     private final ClusterTls tls;
+    private final Supplier<Optional<NodeKeys>> keys;
     private final InstantSource clock;
     private final Supplier<List<String>> files = Suppliers.memoizeWithExpiration(this::list, Certificates.KEPT);
 
     /** Adds the cluster's own to {@code certificates}. */
     public NodeInventory(
-            Path plugins, Path credentials, Certificates certificates, ClusterTls tls, InstantSource clock) {
+            Path plugins,
+            Path credentials,
+            Certificates certificates,
+            ClusterTls tls,
+            Supplier<Optional<NodeKeys>> keys,
+            InstantSource clock) {
+        this.keys = keys;
         this.plugins = plugins;
         this.credentials = credentials;
         this.certificates = certificates;
@@ -54,7 +63,8 @@ public final class NodeInventory implements Supplier<Inventory> {
                 isTooMany ? null : found,
                 ends,
                 Runtime.getRuntime().maxMemory(),
-                warnings);
+                warnings,
+                keys.get().orElse(null));
     }
 
     private List<String> list() {

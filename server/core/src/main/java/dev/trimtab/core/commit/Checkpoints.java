@@ -46,7 +46,7 @@ final class Checkpoints {
     /** Large configurations take long to write: of all transactions at most one in so many falls into that time. */
     private static final int PAUSE = 5;
 
-    /** After a checkpoint for an erasure has failed. */
+    /** After a checkpoint for an erasure or a new data key has failed. */
     private static final Duration RETRY = Duration.ofSeconds(30);
 
     private final CheckpointFolder folder;
@@ -67,6 +67,7 @@ final class Checkpoints {
 
     private long triedErasure;
     private long begun;
+    private volatile boolean hasFailed;
 
     /** Whether the last one replaces all before it. The next follows at once then, in case that one is damaged. */
     private boolean isAlone;
@@ -112,16 +113,17 @@ final class Checkpoints {
         if (next == Long.MAX_VALUE && writing.isDone()) {
             next = saved + (isAlone ? 1 : Math.max(folder.every(), PAUSE * (passed - saved)));
         }
-        if ((passed >= next || followsErasure()) && isComplete()) {
+        if ((passed >= next || mustReplace()) && isComplete()) {
             begin();
         }
     }
 
-    /** Whether the saved ones have erased secrets, and one without them can be written now. */
-    private boolean followsErasure() {
+    /** Whether the saved ones have erased secrets or an older data key, and one without them can be written now. */
+    private boolean mustReplace() {
+        boolean mayRetry = System.nanoTime() - begun > RETRY.toNanos();
         return writing.isDone()
-                && knownErasure() > folder.erasure()
-                && (knownErasure() > triedErasure || System.nanoTime() - begun > RETRY.toNanos());
+                && ((knownErasure() > folder.erasure() && (knownErasure() > triedErasure || mayRetry))
+                        || (folder.needsOlderKey() && (!hasFailed || mayRetry)));
     }
 
     /** Number of the newest erasure that the trees are known to come after. */
@@ -142,7 +144,8 @@ final class Checkpoints {
             snapshots.put(saved(snapshot, tree.committed().base()), snapshot);
         }
         triedErasure = knownErasure();
-        isAlone = triedErasure > folder.erasure();
+        isAlone = triedErasure > folder.erasure() || folder.needsOlderKey();
+        hasFailed = true;
         begun = System.nanoTime();
         var checkpoint = new Checkpoint(
                 transaction,
@@ -180,6 +183,7 @@ final class Checkpoints {
     private void write(Checkpoint checkpoint, Map<SavedTarget, TargetSnapshot> snapshots, Set<ModelId> served) {
         try {
             folder.write(withHeld(checkpoint, snapshots, served), snapshots);
+            hasFailed = false;
             log.atInfo().addKeyValue("transaction", checkpoint.transaction()).log("configurations saved");
         } catch (IOException | RuntimeException e) {
             notSaved(e);

@@ -238,6 +238,6 @@ class CheckpointsTest {
     private void start() throws IOException {
         shown.set(1); // the constructor has shown an empty system
         targets.onSnapshot(_ -> shown.incrementAndGet());
-        service.start(new CheckpointFolder(folder, TestKey.KEY, EVERY), List::of);
+        service.start(new CheckpointFolder(folder, TestKey.RING, EVERY), List::of);
     }
 }

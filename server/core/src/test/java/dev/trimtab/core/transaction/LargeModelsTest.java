@@ -70,7 +70,7 @@ class LargeModelsTest {
     }
 
     private void start() throws IOException {
-        service.start(new CheckpointFolder(folder, TestKey.KEY, checkpointEvery), List::of);
+        service.start(new CheckpointFolder(folder, TestKey.RING, checkpointEvery), List::of);
     }
 
     private void restart() throws IOException {

@@ -50,7 +50,7 @@ public final class TestServer implements AutoCloseable {
 
     private final java.nio.file.Path folder = newFolder();
     /** Every restart makes a checkpoint. */
-    private final CheckpointFolder checkpoints = new CheckpointFolder(folder, TestKey.KEY, 10);
+    private final CheckpointFolder checkpoints = new CheckpointFolder(folder, TestKey.RING, 10);
 
     private Supplier<Collection<TargetSnapshot>> held = List::of;
     private final ConfigStore store;

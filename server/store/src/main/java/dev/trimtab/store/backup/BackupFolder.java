@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The folder of scheduled backups. A file's name says when it was taken; files with other names are never touched. */
-final class BackupFolder {
+public final class BackupFolder {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
                     "'trimtab-'uuuuMMdd'T'HHmmss'Z.zip'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
@@ -28,14 +28,14 @@ final class BackupFolder {
     private final Path folder;
 
     /** A backup that was written to its end. */
-    record Saved(Path file, Instant time) {}
+    public record Saved(Path file, Instant time) {}
 
-    BackupFolder(Path folder) {
+    public BackupFolder(Path folder) {
         this.folder = folder.toAbsolutePath();
     }
 
     /** The oldest first. */
-    List<Saved> list() throws IOException {
+    public List<Saved> list() throws IOException {
         return files().stream()
                 .flatMap(file -> timeOf(file.getFileName().toString()).map(time -> new Saved(file, time)).stream())
                 .sorted(Comparator.comparing(Saved::time))

@@ -6,7 +6,8 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.backup.BackupPart;
 import dev.trimtab.core.log.backup.BackupWriter;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
 import java.io.IOException;
@@ -27,7 +28,7 @@ public final class Backups {
 
     private final Authorizer authorizer;
     private final Targets targets;
-    private final DataKey key;
+    private final Keyring key;
     private final List<BackupPart> parts;
     private final Semaphore free = new Semaphore(1);
 
@@ -35,7 +36,7 @@ public final class Backups {
      * @param key by which the parts are encrypted
      * @param parts each relies on nothing but what the ones before it keep
      */
-    public Backups(Authorizer authorizer, Targets targets, DataKey key, List<BackupPart> parts) {
+    public Backups(Authorizer authorizer, Targets targets, Keyring key, List<BackupPart> parts) {
         this.authorizer = authorizer;
         this.targets = targets;
         this.key = key;
@@ -68,8 +69,12 @@ public final class Backups {
         return free.tryAcquire() ? Optional.of(keepParts()) : Optional.empty();
     }
 
+    public boolean isBusy() {
+        return free.availablePermits() == 0;
+    }
+
     private Backup keepParts() throws IOException {
-        var backup = new Backup(key.id(), free::release);
+        var backup = new Backup(key, free::release);
         try {
             for (BackupPart part : parts) {
                 backup.kept.addLast(part.keep());
@@ -84,20 +89,26 @@ public final class Backups {
     /** A backup in progress, whose files are kept until it is written. Not thread-safe. */
     public static final class Backup implements AutoCloseable {
         private final Deque<BackupPart.Kept> kept = new ArrayDeque<>();
-        private final String keyId;
+        private final Keyring keyring;
+        private final WrappedKeyring keys;
         private final Runnable whenClosed;
         private boolean closed;
 
-        private Backup(String keyId, Runnable whenClosed) {
-            this.keyId = keyId;
+        private Backup(Keyring keyring, Runnable whenClosed) {
+            this.keyring = keyring;
+            this.keys = keyring.wrapped();
             this.whenClosed = whenClosed;
         }
 
         /** Writes the whole file. One that was not written to its end is refused when it is restored. */
         public void writeTo(OutputStream out) throws IOException {
-            var writer = new BackupWriter(out, keyId);
+            var writer = new BackupWriter(out, keys.wrapper());
+            writer.add(WrappedKeyring.FILE, keys.encode());
             for (BackupPart.Kept part : kept) {
                 part.write(writer);
+            }
+            if (!keys.keys().getFirst().equals(keyring.active().id())) {
+                throw new IOException("the data key has changed while the backup was written; take it again");
             }
             writer.finish();
         }

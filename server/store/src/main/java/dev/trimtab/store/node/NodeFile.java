@@ -3,6 +3,7 @@ package dev.trimtab.store.node;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.connections.Tls;
+import dev.trimtab.core.log.encryption.FileKeys;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
@@ -33,13 +34,13 @@ public final class NodeFile {
             List<NodeAddress> join,
             CertifiedKey own,
             List<X509Certificate> trusted,
-            byte[] dataKey) {
+            FileKeys keys) {
         return "The node file of one member of a Trimtab cluster. It is secret. See docs/cluster.md.\n"
                 + "address = " + address + "\n"
                 + "join = " + join.stream().map(NodeAddress::toString).collect(Collectors.joining(", ")) + "\n"
                 + pem(own)
                 + blocks(CA, trusted)
-                + block(DATA_KEY, dataKey);
+                + keys.keys().stream().map(key -> block(DATA_KEY, key.bytes())).collect(Collectors.joining());
     }
 
     /** A certificate chain and its key, as PEM. */
@@ -84,7 +85,7 @@ public final class NodeFile {
 
     /** The node's address; empty if this is no node file, or only the beginning of one. */
     public Optional<String> address() {
-        return field("address").filter(_ -> !bodies(CA).isEmpty() && dataKey().isPresent());
+        return field("address").filter(_ -> !bodies(CA).isEmpty() && !dataKeys().isEmpty());
     }
 
     /** The addresses of other nodes, with commas. */
@@ -92,9 +93,9 @@ public final class NodeFile {
         return field("join");
     }
 
-    /** In Base64. */
-    public Optional<String> dataKey() {
-        return bodies(DATA_KEY).stream().findFirst();
+    /** Those of a key file, in Base64. */
+    public List<String> dataKeys() {
+        return bodies(DATA_KEY);
     }
 
     private Optional<String> field(String name) {

@@ -21,20 +21,23 @@ final class AtomixLog implements ReplicatedLog {
     private final Replica replica;
     private final DiskSpace space;
     private final JournalFlush flush;
+    private final JournalCheck journal;
+    private final Origin origin;
     private final RaftNode node;
     private final Proposer proposer;
     private final long generation;
 
     private AtomixLog(RaftSettings settings, DataFolder data, DiskSpace space) {
-        int entryBytesMax =
-                new JournalCheck(data.raft(), RaftNode.GROUP, settings.bounds().entryBytesMax()).run();
+        this.journal =
+                new JournalCheck(data.raft(), RaftNode.GROUP, settings.bounds().entryBytesMax());
+        this.origin = data.origin();
+        int entryBytesMax = journal.run();
         this.settings = settings;
         this.space = space;
         this.replica = Replica.open(data, settings);
         this.generation = showOrigin(data.origin());
         this.flush = new JournalFlush(space);
-        var type =
-                new StorePrimitiveType(self -> new StoreService(self, replica, data.origin(), flush, settings.key()));
+        var type = new StorePrimitiveType(self -> new StoreService(self, replica, data.origin(), flush));
         this.node = RaftNode.open(
                 settings.withBounds(settings.bounds().withEntryBytesMax(entryBytesMax)), data.raft(), type, flush);
         this.proposer = new Proposer(node.client(), type, replica.view(), settings);
@@ -114,7 +117,7 @@ final class AtomixLog implements ReplicatedLog {
 
     @Override
     public StoreAnswer propose(StoreOperation operation) {
-        return proposer.propose(operation);
+        return proposer.propose(replica.encode(operation));
     }
 
     @Override
@@ -130,6 +133,29 @@ final class AtomixLog implements ReplicatedLog {
     @Override
     public CompletableFuture<Void> compact() {
         return node.compact();
+    }
+
+    @Override
+    public boolean canDelete(long index) throws IOException {
+        return journal.firstIndexes().getLast() > index;
+    }
+
+    @Override
+    public void fill() throws IOException {
+        long end = replica.view().appliedIndex();
+        while (!canDelete(end)) {
+            space.requireRoom();
+            propose(new StoreOperation.Filler(settings.bounds().operationBytesMax()));
+        }
+    }
+
+    @Override
+    public boolean finishDeleting(long index) throws IOException {
+        if (journal.firstIndexes().getFirst() <= index || journal.oldestSnapshot() < index) {
+            return false;
+        }
+        origin.forget();
+        return true;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.log.encryption.DataKey;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -23,16 +22,16 @@ final class ClusterReplica {
     private static final String PURPOSE = "cluster snapshot";
 
     private final Replica replica;
-    private final DataKey key;
+
     private final int versionKnown;
     private volatile int version;
     private volatile long generation;
     private long term;
 
     /** @param versionKnown the newest cluster version that this program reads, and that of a new cluster */
-    ClusterReplica(Replica replica, DataKey key, int versionKnown) {
+    ClusterReplica(Replica replica, int versionKnown) {
         this.replica = replica;
-        this.key = key;
+
         this.versionKnown = versionKnown;
     }
 
@@ -63,7 +62,7 @@ final class ClusterReplica {
         if (entry.operation().length == 0) {
             return Optional.of(new StoreAnswer(index, List.of(), 0));
         }
-        var operation = StoreOperation.decode(key.decrypt(Proposer.PURPOSE, entry.operation()));
+        var operation = replica.decode(index, entry.operation());
         return Optional.of(replica.apply(index, term, operation));
     }
 
@@ -77,7 +76,7 @@ final class ClusterReplica {
     /** Writes the state as of {@code index}. */
     void write(long index, Path file) throws IOException {
         try (var bytes = new BufferedOutputStream(Files.newOutputStream(file));
-                var out = new DataOutputStream(key.encrypting(PURPOSE, bytes))) {
+                var out = new DataOutputStream(replica.keyring().active().encrypting(PURPOSE, bytes))) {
             out.writeInt(version);
             out.writeLong(generation);
             out.writeLong(term);
@@ -98,7 +97,7 @@ final class ClusterReplica {
 
     void read(Path file) throws IOException {
         try (var bytes = new BufferedInputStream(Files.newInputStream(file));
-                var in = new DataInputStream(key.decrypting(PURPOSE, bytes))) {
+                var in = new DataInputStream(replica.keyring().decrypting(PURPOSE, bytes))) {
             int written = in.readInt();
             requireKnown(written);
             version = written;

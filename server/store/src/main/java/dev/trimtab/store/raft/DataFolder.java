@@ -2,6 +2,9 @@ package dev.trimtab.store.raft;
 
 import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.KeyWrapper;
+import dev.trimtab.core.log.encryption.Keyring;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.version.Versions;
 import java.io.IOException;
@@ -13,33 +16,37 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The folder of one node, held by one process at a time.
  *
- * <p>{@code LOCK} is locked while the store is open; {@code FORMAT} says how the rest is written; {@code raft/} is Atomix's; {@code
+ * <p>{@code LOCK} is locked while the store is open; {@code FORMAT} says how the rest is written; {@code keyring} has the data keys; {@code raft/} is Atomix's; {@code
  * transactions/} has what was committed; {@code origin} is there if the log goes on from a backup.
  */
 final class DataFolder implements AutoCloseable {
     /** What this version writes. */
-    private static final String FORMAT = "trimtab-store " + Versions.DATA_FORMAT;
-    /** Read as they are. Opening one changes the mark, so that its own release does not misread what is added. */
+    static final String FORMAT = "trimtab-store " + Versions.DATA_FORMAT;
+    /** Each is followed by the id of the key file's key, which encrypts the data itself. Opening one makes a keyring with that key, and changes the mark. */
     private static final List<String> EARLIER_FORMATS =
-            List.of("trimtab-store 2", "trimtab-store 3", "trimtab-store 4");
+            List.of("trimtab-store 2", "trimtab-store 3", "trimtab-store 4", "trimtab-store 5");
 
+    private static final String LOCK = "LOCK";
     static final String FORMAT_FILE = "FORMAT";
     static final String TRANSACTIONS = "transactions";
 
     private final Path folder;
     private final FileChannel lock;
-    private final DataKey key;
+    private final Keyring keyring;
 
-    private DataFolder(Path folder, FileChannel lock, DataKey key) {
+    private DataFolder(Path folder, FileChannel lock, KeyWrapper key) throws IOException {
         this.folder = folder;
-        this.key = key;
         this.lock = lock;
+        this.keyring = openKeyring(key);
+        Files.createDirectories(raft());
+        finishRestore();
     }
 
     /**
@@ -47,30 +54,22 @@ final class DataFolder implements AutoCloseable {
      *
      * @throws StartException when that does not go; nothing in the folder was changed then
      */
-    static DataFolder open(Path folder, DataKey key) {
+    static DataFolder open(Path folder, KeyWrapper key) {
         try {
             Files.createDirectories(folder);
             if (!Files.isWritable(folder)) {
                 throw new AccessDeniedException(folder.toString());
             }
-            var data = new DataFolder(folder, lock(folder), key);
+            FileChannel lock = lock(folder);
             try {
-                data.checkFormat();
-                Files.createDirectories(data.raft());
-                data.finishRestore();
-                return data;
+                return new DataFolder(folder, lock, key);
             } catch (IOException | RuntimeException e) {
-                data.close();
+                lock.close();
                 throw e;
             }
         } catch (IOException e) {
             throw new StartException("the data folder " + folder + " cannot be written: " + reason(e), e);
         }
-    }
-
-    /** The one line of {@link #FORMAT_FILE}; it tells the key, too. */
-    static String format(DataKey key) {
-        return FORMAT + " " + key.id();
     }
 
     /** Where Atomix keeps log, snapshots and vote. */
@@ -83,8 +82,8 @@ final class DataFolder implements AutoCloseable {
         return folder.resolve("cluster");
     }
 
-    DataKey key() {
-        return key;
+    Keyring keyring() {
+        return keyring;
     }
 
     Path checkpoints() {
@@ -101,12 +100,12 @@ final class DataFolder implements AutoCloseable {
     }
 
     Origin origin() {
-        return new Origin(folder.resolve(Origin.NAME), key);
+        return new Origin(folder.resolve(Origin.NAME), keyring);
     }
 
     static FileChannel lock(Path folder) throws IOException {
         FileChannel channel =
-                FileChannel.open(folder.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         @Nullable FileLock lock = null;
         try {
             lock = channel.tryLock();
@@ -124,34 +123,62 @@ final class DataFolder implements AutoCloseable {
         return channel;
     }
 
-    private void checkFormat() throws IOException {
+    private Keyring openKeyring(KeyWrapper key) throws IOException {
         if (Files.exists(folder.resolve(BackupFile.UNFINISHED))) {
             throw new StartException("in the data folder " + folder
                     + " the restoring of a backup was interrupted: empty the folder and restore it again");
         }
         Path file = folder.resolve(FORMAT_FILE);
-        if (Files.exists(file)) {
-            String found = Files.readString(file).strip();
-            if (EARLIER_FORMATS.stream().anyMatch(earlier -> found.equals(earlier + " " + key.id()))) {
-                writeFormat(folder, format(key));
-                return;
-            }
-            if (!found.startsWith(FORMAT + " ")
-                    && EARLIER_FORMATS.stream().noneMatch(earlier -> found.startsWith(earlier + " "))) {
-                throw new StartException("the data folder " + folder + " is of format '" + found
-                        + "', this version reads '" + FORMAT + "': start the version that wrote it");
-            }
-            if (!found.equals(format(key))) {
+        if (Files.notExists(file)) {
+            if (Files.isDirectory(raft()) && !isEmpty(raft())) {
                 throw new StartException(
-                        "the data folder " + folder + " is encrypted with another key than the one that"
-                                + " the setting data-key names: put the key file of this folder there");
+                        "the data folder " + folder + " has a log but no file FORMAT: it is not complete");
             }
-            return;
+            return beginKeyring(DataKey.random(), Instant.now(), key);
         }
-        if (Files.isDirectory(raft()) && !isEmpty(raft())) {
-            throw new StartException("the data folder " + folder + " has a log but no file FORMAT: it is not complete");
+        String found = Files.readString(file).strip();
+        if (found.equals(FORMAT)) {
+            return readKeyring(key);
         }
-        writeFormat(folder, format(key));
+        int space = found.lastIndexOf(' ');
+        if (!EARLIER_FORMATS.contains(found.substring(0, Math.max(0, space)))) {
+            throw new StartException("the data folder " + folder + " is of format '" + found + "', this version reads '"
+                    + FORMAT + "': start the version that wrote it");
+        }
+        String id = found.substring(space + 1);
+        Instant firstStart = Files.getLastModifiedTime(folder.resolve(LOCK)).toInstant();
+        return beginKeyring(key.formerDataKey(id).orElseThrow(() -> otherKey(id)), firstStart, key);
+    }
+
+    private Keyring beginKeyring(DataKey first, Instant created, KeyWrapper key) throws IOException {
+        var made = Keyring.of(first, created, key, this::save);
+        save(made.wrapped());
+        writeFormat(folder, FORMAT);
+        return made;
+    }
+
+    private Keyring readKeyring(KeyWrapper key) {
+        Path file = folder.resolve(WrappedKeyring.FILE);
+        try {
+            var saved = WrappedKeyring.decode(Files.readAllBytes(file));
+            if (!key.ids().contains(saved.wrapper())) {
+                throw otherKey(saved.wrapper());
+            }
+            return Keyring.open(saved, key, this::save);
+        } catch (IOException e) {
+            throw new StartException(
+                    "the file " + file + " is missing or damaged, or cannot be written: restore a backup if it is lost",
+                    e);
+        }
+    }
+
+    private StartException otherKey(String needed) {
+        return new StartException("the data folder " + folder + " is encrypted with another key than the one that"
+                + " the setting data-key names: put the key file of this folder there, which has key " + needed);
+    }
+
+    private void save(WrappedKeyring changed) throws IOException {
+        DurableFiles.replace(folder.resolve(WrappedKeyring.FILE), changed.encode());
     }
 
     /** At the first start, and not when the backup is unpacked, so that each copy of a restored folder gets numbers of its own. */

@@ -4,7 +4,8 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.StoreState;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.KeyWrapper;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +34,9 @@ public final class Format1Migration {
     private static final String BUILT = "trimtab-store 1, migrated but for the last step";
     private static final String KEPT = "format-1";
     private static final List<String> OLD_FILES = List.of("raft", "users.json", "token.key");
-    private static final List<String> NEW_FILES = List.of("raft", DataFolder.TRANSACTIONS, Origin.NAME);
+    private static final List<String> NEW_FILES =
+            List.of("raft", DataFolder.TRANSACTIONS, Origin.NAME, WrappedKeyring.FILE);
+
     /** Format 1 replays its whole history. */
     private static final Duration REPLAY_TIMEOUT = Duration.ofHours(1);
 
@@ -70,7 +73,7 @@ public final class Format1Migration {
      * @param complete adds to the new store what format 1 kept outside its log
      * @throws StartException in one sentence
      */
-    public void run(DataKey key, Consumer<ConfigStore> complete) throws IOException {
+    public void run(KeyWrapper key, Consumer<ConfigStore> complete) throws IOException {
         try (var _ = DataFolder.lock(folder)) {
             if (isFormat1()) {
                 build(key, complete);
@@ -87,7 +90,7 @@ public final class Format1Migration {
         return Files.exists(file) ? Files.readString(file).strip() : "";
     }
 
-    private void build(DataKey key, Consumer<ConfigStore> complete) throws IOException {
+    private void build(KeyWrapper key, Consumer<ConfigStore> complete) throws IOException {
         if (kept().isPresent()) {
             throw new StartException("the data folder " + folder + " has format 1 and a folder " + KEPT
                     + " of an earlier migration: move that one elsewhere");
@@ -117,12 +120,11 @@ public final class Format1Migration {
                 Files.copy(file, copy.resolve(file.getFileName()));
             }
         }
-        try (var transactions = TransactionFiles.open(
-                built.resolve(DataFolder.TRANSACTIONS),
-                settings.key(),
-                settings.bounds().segmentBytesMax())) {
+        try (var data = DataFolder.open(built, settings.key());
+                var transactions = TransactionFiles.open(
+                        data.transactions(), data.keyring(), settings.bounds().segmentBytesMax())) {
             StoreState state = Format1Log.replay(copy, settings, transactions::append);
-            Files.write(built.resolve(Origin.NAME), Origin.encode(state, settings.key()));
+            Files.write(built.resolve(Origin.NAME), Origin.encode(state, data.keyring()));
         }
         delete(copy);
     }

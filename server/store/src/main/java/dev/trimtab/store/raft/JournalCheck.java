@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -49,7 +52,7 @@ final class JournalCheck {
         int readable = Math.max(entryBytesMax, EARLIER_ENTRY_BYTES_MAX);
         int largest = 0;
         try {
-            NavigableMap<Long, Path> segments = files(Pattern.compile(Pattern.quote(prefix) + "-([0-9]+)\\.log"));
+            NavigableMap<Long, Path> segments = files("log");
             long next = -1;
             while (!segments.isEmpty()) {
                 var entry = segments.pollFirstEntry();
@@ -75,7 +78,26 @@ final class JournalCheck {
         }
     }
 
-    private NavigableMap<Long, Path> files(Pattern name) throws IOException {
+    /** The index at which each file of the log begins, the oldest first. The log may be open. */
+    List<Long> firstIndexes() throws IOException {
+        List<Long> indexes = new ArrayList<>();
+        for (var file : files("log").entrySet()) {
+            try {
+                indexes.add(new JournalSegment(file.getKey(), file.getValue(), entryBytesMax).firstIndex());
+            } catch (NoSuchFileException | StartException _) {
+                // It is just being deleted, or made.
+            }
+        }
+        return indexes;
+    }
+
+    /** Its index; 0 without a snapshot. */
+    long oldestSnapshot() throws IOException {
+        return files("snapshot").keySet().stream().findFirst().orElse(0L);
+    }
+
+    private NavigableMap<Long, Path> files(String ending) throws IOException {
+        Pattern name = Pattern.compile(Pattern.quote(prefix) + "-([0-9]+)\\." + ending);
         NavigableMap<Long, Path> found = new TreeMap<>();
         try (var files = Files.list(folder)) {
             files.forEach(file -> {
@@ -93,8 +115,7 @@ final class JournalCheck {
         if (first == 1) {
             return;
         }
-        for (var snapshot : files(Pattern.compile(Pattern.quote(prefix) + "-([0-9]+)\\.snapshot"))
-                .entrySet()) {
+        for (var snapshot : files("snapshot").entrySet()) {
             try (var channel = FileChannel.open(snapshot.getValue(), StandardOpenOption.READ)) {
                 ByteBuffer header = JournalSegment.read(channel, 0, SNAPSHOT_HEADER_BYTES);
                 if (header.remaining() == SNAPSHOT_HEADER_BYTES

@@ -1,5 +1,6 @@
 package dev.trimtab.store.raft;
 
+import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import java.io.IOException;
@@ -33,6 +34,11 @@ public final class MemberFolder implements AutoCloseable {
     /** Locks the folder; throws {@link StartException} as {@link RaftConfigStore#open} does. */
     public static MemberFolder open(ClusterSettings cluster, RaftSettings settings) {
         return new MemberFolder(cluster, settings, DataFolder.open(settings.dataFolder(), settings.key()));
+    }
+
+    /** Id of the key that wraps its keyring. */
+    public String keyId() {
+        return data.keyring().wrapper().id();
     }
 
     /** Empty while it belongs to no cluster. */
@@ -100,7 +106,7 @@ public final class MemberFolder implements AutoCloseable {
     }
 
     private ClusterReplica stateOf(Replica replica) {
-        return new ClusterReplica(replica, settings.key(), cluster.versionKnown());
+        return new ClusterReplica(replica, cluster.versionKnown());
     }
 
     private Membership newMembership(UUID id, boolean isAdded) {

@@ -1,8 +1,9 @@
 package dev.trimtab.store.raft;
 
+import com.google.common.primitives.Longs;
 import dev.trimtab.core.log.LoggedTransaction;
 import dev.trimtab.core.log.StoreState;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -20,11 +21,11 @@ import java.util.zip.CRC32;
  *
  * <p>It says nothing any more once there is a snapshot.
  */
-record Origin(Path file, DataKey key) {
+record Origin(Path file, Keyring key) {
     static final String NAME = "origin";
 
     /** The file's content for a state. */
-    static byte[] encode(StoreState state, DataKey key) throws IOException {
+    static byte[] encode(StoreState state, Keyring key) throws IOException {
         var bytes = new ByteArrayOutputStream();
         state.writeTo(new DataOutputStream(bytes));
         var content = new ByteArrayOutputStream();
@@ -36,7 +37,7 @@ record Origin(Path file, DataKey key) {
 
     /** @param log takes each transaction that is committed from now on */
     StoreState read(Consumer<LoggedTransaction> log) throws IOException {
-        if (Files.notExists(file)) {
+        if (Files.notExists(file) || Files.size(file) == Long.BYTES) {
             return new StoreState(log);
         }
         var in = new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
@@ -54,6 +55,13 @@ record Origin(Path file, DataKey key) {
         StoreState state = read(_ -> {});
         state.jump(Instant.now(), new SecureRandom());
         DurableFiles.replace(file, encode(state, key));
+    }
+
+    /** Keeps only the checksum. There must be a snapshot. */
+    void forget() throws IOException {
+        if (Files.exists(file) && Files.size(file) > Long.BYTES) {
+            DurableFiles.replace(file, Longs.toByteArray(checksum()));
+        }
     }
 
     /** Tells it from other ones; 0 for the empty state. */

@@ -30,13 +30,12 @@ import org.jspecify.annotations.Nullable;
 final class Proposer implements AutoCloseable {
     private static final OperationId OPERATION = OperationId.command("op"); // in the log: never changes
     private static final String SERVICE = "store"; // in the log: never changes
-    /** Of what is in the log; never changes. */
-    static final String PURPOSE = "log";
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final RaftClient client;
     private final StorePrimitiveType type;
+
     private final StoreView view;
     private final RaftSettings settings;
     private final Semaphore inFlight;
@@ -55,10 +54,10 @@ final class Proposer implements AutoCloseable {
     /**
      * Returns when the operation is durable and this node's replica shows it.
      *
-     * @param operation at most {@link RaftSettings.Bounds#operationBytesMax}
+     * @param entry as {@link Replica#encode} gives it
      * @throws FailureException with {@code Unavailable} or {@code OutcomeUnknown}
      */
-    StoreAnswer propose(StoreOperation operation) {
+    StoreAnswer propose(byte[] entry) {
         long deadline = System.nanoTime() + settings.commitTimeout().toNanos();
         try {
             if (!inFlight.tryAcquire(left(deadline), TimeUnit.NANOSECONDS)) {
@@ -70,7 +69,7 @@ final class Proposer implements AutoCloseable {
         }
         try {
             SessionClient open = openSession(deadline);
-            byte[] entry = settings.key().encrypt(PURPOSE, operation.encode());
+
             return answer(open.execute(PrimitiveOperation.operation(OPERATION, entry)), deadline);
         } finally {
             inFlight.release();

@@ -14,7 +14,7 @@ import dev.trimtab.core.log.StoredRecord;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.backup.BackupPart;
 import dev.trimtab.core.log.backup.BackupWriter;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Revision;
@@ -50,6 +50,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
     private final TransactionFiles transactions;
     private final BatchProposer batches;
     private final HoldProposer holds;
+    private final Reencryption reencryption;
     private final Runnable release;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -62,6 +63,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         this.transactions = replica.transactions();
         this.batches = new BatchProposer(log, settings.bounds());
         this.holds = new HoldProposer(log, settings.bounds());
+        this.reencryption = new Reencryption(log, replica, space);
         this.release = release;
     }
 
@@ -99,9 +101,13 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         log.onFsync(observer);
     }
 
-    /** By which all that it writes is encrypted. */
-    public DataKey key() {
-        return settings.key();
+    /** Encrypts all that it writes. */
+    public Keyring keyring() {
+        return reencryption.keyring();
+    }
+
+    public Reencryption reencryption() {
+        return reencryption;
     }
 
     /** Completes with the reason when nothing more can be written. The log has everything, so a restart may heal that. */
@@ -278,10 +284,8 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
         return new Kept() {
             @Override
             public void write(BackupWriter out) throws IOException {
-                out.add(
-                        DataFolder.FORMAT_FILE,
-                        (DataFolder.format(settings.key()) + "\n").getBytes(StandardCharsets.US_ASCII));
-                SavedState saved = view.read(state -> SavedState.of(state, settings.key()));
+                out.add(DataFolder.FORMAT_FILE, (DataFolder.FORMAT + "\n").getBytes(StandardCharsets.US_ASCII));
+                SavedState saved = view.read(state -> SavedState.of(state, keyring()));
                 out.add(Origin.NAME, saved.content());
                 transactions.write(saved.last(), DataFolder.TRANSACTIONS, out);
             }
@@ -295,7 +299,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
 
     @SuppressWarnings("ArrayRecordComponent") // written, never compared
     private record SavedState(long last, byte[] content) {
-        static SavedState of(StoreState state, DataKey key) {
+        static SavedState of(StoreState state, Keyring key) {
             try {
                 return new SavedState(state.lastIndex(), Origin.encode(state, key));
             } catch (IOException e) {

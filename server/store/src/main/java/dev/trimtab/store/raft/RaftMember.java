@@ -55,6 +55,7 @@ public final class RaftMember implements AutoCloseable {
     private final DiskSpace space;
     private final ClusterReplica state;
     private final RatisMachine machine;
+    private final OldEntries oldEntries;
     private final RaftServer server;
     private final RaftServer.Division division;
     private final DivisionInfo info;
@@ -87,8 +88,9 @@ public final class RaftMember implements AutoCloseable {
         if (space.isShort()) {
             throw space.full();
         }
-        this.state = new ClusterReplica(Replica.open(data, settings), settings.key(), cluster.versionKnown());
+        this.state = new ClusterReplica(Replica.open(data, settings), cluster.versionKnown());
         this.machine = new RatisMachine(data, membership, state);
+        this.oldEntries = new OldEntries(cluster, membership, data, machine);
         machine.getStateMachineStorage().repair();
         var files = new RatisLogFiles(membership, data);
         files.cutTornEntry();
@@ -214,6 +216,14 @@ public final class RaftMember implements AutoCloseable {
 
     public long snapshotIndex() {
         return machine.snapshotIndex();
+    }
+
+    OldEntries oldEntries() {
+        return oldEntries;
+    }
+
+    Snapshots snapshots() {
+        return machine.getStateMachineStorage();
     }
 
     /** The cluster's version; 0 until this member has a snapshot. */

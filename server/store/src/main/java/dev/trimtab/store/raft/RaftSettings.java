@@ -1,6 +1,7 @@
 package dev.trimtab.store.raft;
 
 import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.KeyWrapper;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -8,7 +9,7 @@ import java.time.Duration;
  * Settings of the replicated store; a wrong one stops the start.
  *
  * @param dataFolder where log and snapshots are; made when it is missing
- * @param key by which all of it is encrypted; the members of a cluster have the same
+ * @param key opens the keyring; the members of a cluster have the same
  * @param sessionTimeout after which Atomix forgets a silent proposer; default 10 s
  * @param startTimeout longest wait until the log is replayed and a leader is known; default 60 s
  * @param commitTimeout longest wait for the answer to one entry; default 5 s
@@ -16,7 +17,7 @@ import java.time.Duration;
  */
 public record RaftSettings(
         Path dataFolder,
-        DataKey key,
+        KeyWrapper key,
         Duration sessionTimeout,
         Duration startTimeout,
         Duration commitTimeout,
@@ -66,7 +67,7 @@ public record RaftSettings(
     }
 
     /** The defaults for one node's folder. */
-    public static RaftSettings singleNode(Path dataFolder, DataKey key) {
+    public static RaftSettings singleNode(Path dataFolder, KeyWrapper key) {
         return new RaftSettings(
                 dataFolder, key, Duration.ofSeconds(10), Duration.ofSeconds(60), Duration.ofSeconds(5), Bounds.DEFAULT);
     }

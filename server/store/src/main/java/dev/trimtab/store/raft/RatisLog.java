@@ -33,6 +33,7 @@ final class RatisLog implements ReplicatedLog {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final Duration DRAIN_MAX = Duration.ofSeconds(1);
+    private static final int FILLERS_AT_ONCE = 64;
 
     private final RaftMember member;
     private final ClusterReplica state;
@@ -73,7 +74,7 @@ final class RatisLog implements ReplicatedLog {
         if (!(operation instanceof StoreOperation.Acquire)) { // no client reads a term
             awaitEarlierLease();
         }
-        return append(state.version(), settings.key().encrypt(Proposer.PURPOSE, operation.encode()));
+        return append(state.version(), state.replica().encode(operation));
     }
 
     /** Raises the cluster's version. Every member must know it. */
@@ -188,6 +189,37 @@ final class RatisLog implements ReplicatedLog {
     @Override
     public CompletableFuture<Void> compact() {
         return member.compact();
+    }
+
+    @Override
+    public boolean canDelete(long index) throws IOException {
+        return member.oldEntries().canDelete(index, member.appliedIndex());
+    }
+
+    /** One file's worth of bytes, and then as many entries as a member keeps for others that are behind. */
+    @Override
+    public void fill() throws IOException {
+        var filler = new StoreOperation.Filler(settings.bounds().operationBytesMax());
+        for (long left = member.oldEntries().fileBytes(); left >= -filler.bytes(); left -= filler.bytes()) {
+            propose(filler);
+        }
+        byte[] empty = new ClusterEntry(state.version(), term, ClusterEntry.NO_OPERATION).encode();
+        for (long left = member.oldEntries().kept(); left >= 0; left -= FILLERS_AT_ONCE) {
+            for (int i = 1; i < FILLERS_AT_ONCE; i++) {
+                var _ = member.submit(empty);
+            }
+            append(state.version(), ClusterEntry.NO_OPERATION);
+        }
+    }
+
+    @Override
+    public boolean finishDeleting(long index) throws IOException {
+        return member.oldEntries().finishDeleting(index);
+    }
+
+    @Override
+    public void copyKeyring() throws IOException {
+        member.snapshots().copyKeyring();
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,6 +55,11 @@ final class RatisLogFiles {
                 files.put(Long.parseLong(name.group(1) == null ? name.group(2) : name.group(1)), file);
             }
         }
+    }
+
+    /** The index at which each file begins. Ratis may run. */
+    NavigableSet<Long> firstIndexes() {
+        return files.navigableKeySet();
     }
 
     /**

@@ -175,8 +175,11 @@ final class RatisMachine extends BaseStateMachine {
 
     /** A member that is sent a snapshot needs the log after it. So the next one waits, or a slow member would never catch up. */
     boolean isSnapshotDue(long logBytes) {
-        boolean isSending = hasSentWithin(CATCH_UP);
-        return bytesSinceSnapshot.get() >= (isSending ? LONGER_WHILE_SENDING * logBytes : logBytes);
+        return bytesSinceSnapshot.get() >= (isSending() ? LONGER_WHILE_SENDING * logBytes : logBytes);
+    }
+
+    boolean isSending() {
+        return hasSentWithin(CATCH_UP);
     }
 
     long snapshotIndex() {

@@ -46,10 +46,19 @@ final class RatisOptions {
         // One connection to each member: under load, heartbeats then cost no stream of their own.
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
         timeouts(properties, cluster.electionTimeout());
-        log(properties, Math.min(SEGMENT_BYTES_MAX, cluster.snapshotBytes() / 4));
-        // A member that is a little behind gets entries, not a snapshot with the whole history.
-        Log.setPurgePreservationLogNum(properties, cluster.snapshotBytes() / BYTES_PER_KEPT_ENTRY);
+        log(properties, segmentBytes(cluster));
+
+        Log.setPurgePreservationLogNum(properties, keptEntries(cluster));
         return properties;
+    }
+
+    static long segmentBytes(ClusterSettings cluster) {
+        return Math.min(SEGMENT_BYTES_MAX, cluster.snapshotBytes() / 4);
+    }
+
+    /** A member that is a little behind gets entries, not a snapshot with the whole history. */
+    static long keptEntries(ClusterSettings cluster) {
+        return cluster.snapshotBytes() / BYTES_PER_KEPT_ENTRY;
     }
 
     private static void timeouts(RaftProperties properties, Duration election) {

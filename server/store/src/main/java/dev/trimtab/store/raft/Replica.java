@@ -3,6 +3,8 @@ package dev.trimtab.store.raft;
 import dev.trimtab.core.log.Append;
 import dev.trimtab.core.log.CommitOutcome;
 import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.log.encryption.Keyring;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.core.log.history.SecretEraser;
 import dev.trimtab.core.runtime.StartException;
 import java.io.DataInputStream;
@@ -21,11 +23,18 @@ import org.slf4j.LoggerFactory;
  * <p>One thread calls it, in the order of the log. Readers use {@link #view} and {@link #transactions}.
  */
 final class Replica {
+    /** Of what is in the log; never changes. */
+    private static final String PURPOSE = "log";
+
     private final StoreView view;
     private final TransactionFiles transactions;
+    private final Keyring keyring;
     private StagedBatches staged = new StagedBatches();
 
-    private Replica(TransactionFiles transactions) {
+    private volatile long lastOfOlderKey;
+
+    private Replica(TransactionFiles transactions, Keyring keyring) {
+        this.keyring = keyring;
         this.transactions = transactions;
         this.view = new StoreView(new StoreState(transactions::append));
     }
@@ -33,8 +42,12 @@ final class Replica {
     /** Opens the transaction files of a folder. The state is empty until {@link #begin} or {@link #readFrom}. */
     static Replica open(DataFolder data, RaftSettings settings) {
         try {
-            return new Replica(TransactionFiles.open(
-                    data.transactions(), settings.key(), settings.bounds().segmentBytesMax()));
+            return new Replica(
+                    TransactionFiles.open(
+                            data.transactions(),
+                            data.keyring(),
+                            settings.bounds().segmentBytesMax()),
+                    data.keyring());
         } catch (IOException e) {
             throw new StartException("the folder " + data.transactions() + " cannot be read: " + e.getMessage(), e);
         }
@@ -46,6 +59,28 @@ final class Replica {
 
     TransactionFiles transactions() {
         return transactions;
+    }
+
+    Keyring keyring() {
+        return keyring;
+    }
+
+    /** An operation as the log has it. */
+    byte[] encode(StoreOperation operation) {
+        return keyring.encrypt(PURPOSE, operation.encode());
+    }
+
+    /** The operation of the entry at {@code index}. */
+    StoreOperation decode(long index, byte[] entry) throws IOException {
+        if (!keyring.active().isNamedBy(entry)) {
+            lastOfOlderKey = index;
+        }
+        return StoreOperation.decode(keyring.decrypt(PURPOSE, entry));
+    }
+
+    /** Index of the last entry that was encrypted before a new data key and applied after it; 0 for none. */
+    long lastOfOlderKey() {
+        return lastOfOlderKey;
     }
 
     /** Begins with the state before the first entry of the log. */
@@ -61,12 +96,22 @@ final class Replica {
     StoreAnswer apply(long index, long proposer, StoreOperation operation) {
         if (operation instanceof StoreOperation.Erase erase) {
             erase(erase); // readers of the state do not wait for the disk
+        } else if (operation instanceof StoreOperation.Keys(var changed)) {
+            adopt(changed);
         }
         StoreAnswer answer = view.apply(index, state -> change(state, index, proposer, operation));
         if (!(operation instanceof StoreOperation.Stage)) {
             view.wakeWatchers();
         }
         return answer;
+    }
+
+    private void adopt(WrappedKeyring changed) {
+        try {
+            keyring.adopt(changed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
     }
 
     private void erase(StoreOperation.Erase erase) {
@@ -94,6 +139,7 @@ final class Replica {
             case StoreOperation.Note(var results) -> results.forEach(state::record);
             case StoreOperation.Hold(var held) -> held.forEach(state::hold);
             case StoreOperation.Erase _ -> state.noteErasure();
+            case StoreOperation.Keys _, StoreOperation.Filler _ -> {}
         }
         return new StoreAnswer(index, List.of(), 0);
     }

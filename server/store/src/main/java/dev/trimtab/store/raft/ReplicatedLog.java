@@ -1,6 +1,7 @@
 package dev.trimtab.store.raft;
 
 import dev.trimtab.store.node.ClusterSettings;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
@@ -27,6 +28,18 @@ interface ReplicatedLog extends AutoCloseable {
 
     /** Takes a snapshot and deletes the log files before it. Returns at once. */
     CompletableFuture<Void> compact();
+
+    /** Whether the log has gone on so far that {@link #compact} deletes the entry at {@code index}. */
+    boolean canDelete(long index) throws IOException;
+
+    /** Appends entries that change nothing, until every member {@link #canDelete} those before them. For the leader. */
+    void fill() throws IOException;
+
+    /** Deletes what has become superfluous up to {@code index}, and tells whether no file of the log and no snapshot is left from that time. */
+    boolean finishDeleting(long index) throws IOException;
+
+    /** Updates the copies of the keyring in snapshots. */
+    default void copyKeyring() throws IOException {}
 
     /** Identifies the backup that this store was restored from; 0 if it was never restored. */
     long generation();

@@ -1,12 +1,18 @@
 package dev.trimtab.store.raft;
 
 import dev.trimtab.core.log.StoreState;
+import dev.trimtab.core.log.encryption.KeyWrapper;
+import dev.trimtab.core.log.encryption.Keyring;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,8 +29,8 @@ import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots of a member. Each is a folder {@code snapshot-TERM-INDEX} with the state, the history and the checkpoints; all but the state
- * and the newest history file are hard links.
+ * The snapshots of a member. Each is a folder {@code snapshot-TERM-INDEX} with the state, the keyring, the history and the checkpoints.
+ * The checkpoints and the complete files of the history are hard links.
  *
  * <p>Ratis sends the files, and replaces this whole folder with them. The file {@value #LOCAL} is not sent. It says that the history and
  * the checkpoints in the data folder are those of this snapshot, or continue them.
@@ -96,10 +102,11 @@ final class Snapshots implements StateMachineStorage {
     /** Replaces the history and the checkpoints of the data folder. After a crash it is done again. */
     private void install(Path snapshot) throws IOException {
         DurableFiles.force(folder.resolveSibling("."));
+        data.keyring().adopt(keyringOf(snapshot));
         TransactionFiles transactions = state.replica().transactions();
         transactions.close();
         DurableFiles.delete(data.transactions());
-        try (var received = TransactionFiles.open(snapshot.resolve(DataFolder.TRANSACTIONS), data.key(), 0)) {
+        try (var received = TransactionFiles.open(snapshot.resolve(DataFolder.TRANSACTIONS), data.keyring(), 0)) {
             received.linkInto(data.transactions(), Long.MAX_VALUE);
         }
         DurableFiles.delete(data.checkpoints());
@@ -109,6 +116,40 @@ final class Snapshots implements StateMachineStorage {
         DurableFiles.force(data.transactions().resolveSibling("."));
         transactions.reopen();
         DurableFiles.replace(snapshot.resolve(LOCAL), new byte[0]);
+    }
+
+    /** Before format 6 a snapshot had none, and the key file's only key encrypted it. */
+    private WrappedKeyring keyringOf(Path snapshot) throws IOException {
+        Path file = snapshot.resolve(WrappedKeyring.FILE);
+        if (Files.exists(file)) {
+            return WrappedKeyring.decode(Files.readAllBytes(file));
+        }
+        KeyWrapper wrapper = data.keyring().wrapper();
+        return Keyring.of(wrapper.formerDataKey(wrapper.ids().getLast()).orElseThrow(), Instant.now(), wrapper, _ -> {})
+                .wrapped();
+    }
+
+    /** Gives the snapshots the present keyring, so that an earlier key file opens none of them, and none has a retired key. */
+    synchronized void copyKeyring() throws IOException {
+        WrappedKeyring present = data.keyring().wrapped();
+        for (Path snapshot : all().values()) {
+            Path file = snapshot.resolve(WrappedKeyring.FILE);
+            if (Files.exists(file) && Files.exists(snapshot.resolve(LOCAL))) {
+                WrappedKeyring copy = keyringOf(snapshot);
+                if (!copy.wrapper().equals(present.wrapper()) || !copy.keys().equals(present.keys())) {
+                    DurableFiles.rename(Files.write(folder.resolveSibling("keyring.part"), present.encode()), file);
+                }
+            }
+        }
+    }
+
+    /** Deletes the snapshots up to a log index. There must be a later one. */
+    synchronized void deleteUpTo(long index) throws IOException {
+        for (var snapshot : all().entrySet()) {
+            if (snapshot.getKey().getIndex() <= index) {
+                DurableFiles.delete(snapshot.getValue());
+            }
+        }
     }
 
     /** Saves the state, which is at {@code position}. */
@@ -125,6 +166,8 @@ final class Snapshots implements StateMachineStorage {
         try {
             state.write(position.getIndex(), part.resolve(STATE));
             linkCheckpoints(part.resolve(CHECKPOINTS));
+            Files.write(
+                    part.resolve(WrappedKeyring.FILE), data.keyring().wrapped().encode());
             transactions.linkInto(
                     part.resolve(DataFolder.TRANSACTIONS),
                     state.replica().view().read(StoreState::lastIndex));
@@ -142,7 +185,7 @@ final class Snapshots implements StateMachineStorage {
         for (int i = 0; i < LINK_TRIES; i++) {
             DurableFiles.delete(to);
             try {
-                List<Path> before = manifests();
+                Map<Path, FileTime> before = manifests();
                 linkAll(data.checkpoints(), to);
                 if (before.equals(manifests())) {
                     return;
@@ -154,10 +197,15 @@ final class Snapshots implements StateMachineStorage {
         throw new IOException("the checkpoints change faster than they can be linked");
     }
 
-    private List<Path> manifests() throws IOException {
-        return DurableFiles.list(data.checkpoints()).stream()
-                .filter(file -> file.toString().endsWith(".checkpoint"))
-                .toList();
+    /** With their times: one may be written again under its name. */
+    private Map<Path, FileTime> manifests() throws IOException {
+        Map<Path, FileTime> found = new HashMap<>();
+        for (Path file : DurableFiles.list(data.checkpoints())) {
+            if (file.toString().endsWith(".checkpoint")) {
+                found.put(file, Files.getLastModifiedTime(file));
+            }
+        }
+        return found;
     }
 
     private static void linkAll(Path from, Path to) throws IOException {
@@ -203,7 +251,7 @@ final class Snapshots implements StateMachineStorage {
     }
 
     @Override
-    public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
+    public synchronized void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
         NavigableMap<TermIndex, Path> all = all();
         while (all.size() > KEPT) {
             DurableFiles.delete(all.pollFirstEntry().getValue());

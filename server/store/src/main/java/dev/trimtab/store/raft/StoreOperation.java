@@ -5,6 +5,7 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Erasure;
 import dev.trimtab.core.log.StoreFormat;
 import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.model.Revision;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -64,6 +65,12 @@ sealed interface StoreOperation {
      */
     record Erase(Erasure erasure, List<Long> indexes, long first) implements StoreOperation {}
 
+    /** A later version of the keyring. Since cluster version 4. */
+    record Keys(WrappedKeyring keyring) implements StoreOperation {}
+
+    /** Changes nothing. It fills a file of the log, so that the file can be deleted. Since cluster version 4. */
+    record Filler(int bytes) implements StoreOperation {}
+
     default byte[] encode() {
         return bytes(out -> {
             out.writeByte(VERSION);
@@ -105,6 +112,14 @@ sealed interface StoreOperation {
                     StoreFormat.writeList(indexes, out, (index, to) -> to.writeLong(index));
                     out.writeLong(first);
                 }
+                case Keys(var keyring) -> {
+                    out.writeByte(10);
+                    out.write(keyring.encode());
+                }
+                case Filler(int bytes) -> {
+                    out.writeByte(11);
+                    out.write(new byte[bytes - 2]);
+                }
             }
         });
     }
@@ -127,6 +142,8 @@ sealed interface StoreOperation {
                 case 6 -> readHold(in);
                 case 8 -> new Acquire(in.readUTF(), in.readUTF(), in.readLong());
                 case 9 -> new Erase(Erasure.readFrom(in), StoreFormat.readList(in, DataInput::readLong), in.readLong());
+                case 10 -> new Keys(WrappedKeyring.decode(in.readAllBytes()));
+                case 11 -> new Filler(entry.length);
                 default -> throw new IOException("operation of unknown kind " + kind);
             };
         });

@@ -1,6 +1,5 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.log.encryption.DataKey;
 import io.atomix.primitive.PrimitiveType;
 import io.atomix.primitive.service.BackupInput;
 import io.atomix.primitive.service.BackupOutput;
@@ -34,16 +33,15 @@ final class StoreService implements PrimitiveService {
     private final StoreView view;
     private final Origin origin;
     private final JournalFlush flush;
-    private final DataKey key;
+
     private boolean hasState;
 
-    StoreService(PrimitiveType<?, ?, ?> type, Replica replica, Origin origin, JournalFlush flush, DataKey key) {
+    StoreService(PrimitiveType<?, ?, ?> type, Replica replica, Origin origin, JournalFlush flush) {
         this.serializer = Serializer.using(type.namespace());
         this.replica = replica;
         this.view = replica.view();
         this.origin = origin;
         this.flush = flush;
-        this.key = key;
     }
 
     /** The service's life begins with a snapshot's state, or else with the one before the log. */
@@ -75,7 +73,7 @@ final class StoreService implements PrimitiveService {
     private StoreAnswer applied(Commit<byte[]> commit) throws IOException {
         long index = commit.index();
         long session = commit.session().sessionId().id();
-        var operation = StoreOperation.decode(key.decrypt(Proposer.PURPOSE, commit.value()));
+        var operation = replica.decode(index, commit.value());
         // Parts are forced one by one, although nothing is promised for them: whoever commits next would wait for all.
         flush.upTo(index);
         view.countApplied(commit.value().length);
@@ -104,14 +102,15 @@ final class StoreService implements PrimitiveService {
     }
 
     private void write(BackupOutput output) throws IOException {
-        try (var out = new DataOutputStream(key.encrypting(SNAPSHOT, SnapshotFrames.output(output)))) {
+        try (var out =
+                new DataOutputStream(replica.keyring().active().encrypting(SNAPSHOT, SnapshotFrames.output(output)))) {
             replica.writeTo(view.appliedIndex(), out);
         }
     }
 
     @Override
     public void restore(BackupInput input) {
-        try (var in = new DataInputStream(key.decrypting(SNAPSHOT, SnapshotFrames.input(input)))) {
+        try (var in = new DataInputStream(replica.keyring().decrypting(SNAPSHOT, SnapshotFrames.input(input)))) {
             replica.readFrom(in);
             hasState = true;
         } catch (IOException | RuntimeException e) {

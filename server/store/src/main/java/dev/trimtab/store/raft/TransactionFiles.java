@@ -8,6 +8,7 @@ import dev.trimtab.core.log.Numbering;
 import dev.trimtab.core.log.TargetHistory;
 import dev.trimtab.core.log.backup.BackupWriter;
 import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.model.TargetId;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -48,6 +49,8 @@ final class TransactionFiles implements AutoCloseable {
     /** A file that is being rewritten. */
     private static final String COPY = "rewritten.part";
 
+    private static final String REENCRYPTED = "reencrypted.part";
+
     /** A read ends after this many bytes. */
     private static final long ANSWER_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -55,13 +58,19 @@ final class TransactionFiles implements AutoCloseable {
     private static final long RECENT_BYTES_MAX = 4 * 1024 * 1024;
 
     private final Path folder;
-    private final DataKey key;
+    private final Keyring key;
     private final long segmentBytesMax;
     private final NavigableMap<Long, TransactionSegment> segments = new ConcurrentSkipListMap<>();
     private final NavigableMap<Long, CommittedTransaction> recent = new ConcurrentSkipListMap<>();
 
     /** Readers hold it, so that no file is replaced between finding a place in it and opening it. */
     private final ReadWriteLock replacing = new ReentrantReadWriteLock();
+
+    /** Held by the thread that writes, and for a moment by {@link #reencryptNext}. It comes after this object's own lock. */
+    private final Object appending = new Object();
+
+    /** The next transaction begins a new file. */
+    private boolean isSealed;
 
     private long recentBytes;
     private int keepers;
@@ -74,14 +83,14 @@ final class TransactionFiles implements AutoCloseable {
     private long last;
     private volatile Numbering indexes = Numbering.WITHOUT_GAPS;
 
-    private TransactionFiles(Path folder, DataKey key, long segmentBytesMax) {
+    private TransactionFiles(Path folder, Keyring key, long segmentBytesMax) {
         this.folder = folder;
         this.key = key;
         this.segmentBytesMax = segmentBytesMax;
     }
 
     /** @param segmentBytesMax after which a file is followed by the next one */
-    static TransactionFiles open(Path folder, DataKey key, long segmentBytesMax) throws IOException {
+    static TransactionFiles open(Path folder, Keyring key, long segmentBytesMax) throws IOException {
         var opened = new TransactionFiles(folder, key, segmentBytesMax);
         opened.reopen();
         return opened;
@@ -95,6 +104,7 @@ final class TransactionFiles implements AutoCloseable {
         unforced.clear();
         Files.createDirectories(folder);
         Files.deleteIfExists(folder.resolve(COPY));
+        Files.deleteIfExists(folder.resolve(REENCRYPTED));
         try (var files = Files.list(folder)) {
             files.forEach(file -> {
                 Matcher name = NAME.matcher(file.getFileName().toString());
@@ -232,8 +242,7 @@ final class TransactionFiles implements AutoCloseable {
         close();
         Path copy = folder.resolve(COPY);
         for (long first : List.copyOf(segments.headMap(last, true).keySet())) {
-            Long next = segments.higherKey(first);
-            long end = next == null || next > last ? last : indexes.previous(next);
+            long end = lastOf(first);
             TransactionSegment segment = segmentOf(first);
             if ((first < below || !wanted.subSet(first, true, end, true).isEmpty())
                     && segment.copyTo(copy, end, index -> index < below || wanted.contains(index), change)) {
@@ -256,8 +265,79 @@ final class TransactionFiles implements AutoCloseable {
         }
     }
 
+    /**
+     * Encrypts the oldest file that may need it with the active key. For one thread, beside the one that writes: a file that changes meanwhile is
+     * left for the next call.
+     *
+     * @return the share of the files that are known to have that key, in percent
+     */
+    int reencryptNext() throws IOException {
+        DataKey active = key.active();
+        for (var one : segments.entrySet()) {
+            if (!one.getValue().isKnownToHave(active)) {
+                reencrypt(one.getKey(), one.getValue(), active);
+                break;
+            }
+        }
+        List<TransactionSegment> all = List.copyOf(segments.values());
+        return all.isEmpty()
+                ? 100
+                : (int) (100
+                        * all.stream().filter(one -> one.isKnownToHave(active)).count()
+                        / all.size());
+    }
+
+    private void reencrypt(long first, TransactionSegment segment, DataKey active) throws IOException {
+        Path copy = folder.resolve(REENCRYPTED);
+        long end;
+        synchronized (appending) {
+            flush();
+            isSealed |= segments.higherKey(first) == null;
+            end = lastOf(first);
+        }
+        if (end < first) {
+            return; // it is from before a crash, and the log writes it again
+        }
+        try {
+            boolean differs = segment.reencryptTo(copy, end, active);
+            synchronized (this) {
+                synchronized (appending) {
+                    if (segments.get(first) != segment || lastOf(first) != end) {
+                        return;
+                    }
+                    if (differs) {
+                        if (segments.higherKey(first) == null) {
+                            close();
+                        }
+                        replace(first, segment.file(), copy);
+                    }
+                    requireNonNull(segments.get(first)).noteKey(active);
+                }
+                force(folder, StandardOpenOption.READ);
+            }
+        } catch (IOException e) {
+            if (segments.get(first) == segment) { // else it was deleted or replaced meanwhile
+                throw e;
+            }
+        } finally {
+            Files.deleteIfExists(copy);
+        }
+    }
+
+    /** The last transaction of the file that begins with {@code first}. */
+    private long lastOf(long first) {
+        Long next = segments.higherKey(first);
+        return next == null || next > last ? last : indexes.previous(next);
+    }
+
     /** Appends the next transaction; readers find it after {@link #flush}. */
     void append(LoggedTransaction logged) {
+        synchronized (appending) {
+            write(logged);
+        }
+    }
+
+    private void write(LoggedTransaction logged) {
         try {
             long index = logged.transaction().index();
             if (index != indexes.next(last)) {
@@ -266,10 +346,11 @@ final class TransactionFiles implements AutoCloseable {
             if (out == null) {
                 cut(index);
             }
-            if (written > 0 && (written >= segmentBytesMax || index != last + 1)) {
+            if (written > 0 && (isSealed || written >= segmentBytesMax || index != last + 1)) {
                 close();
                 begin(index, 0);
             }
+            isSealed = false;
             written += requireNonNull(segments.lastEntry()).getValue().write(logged, requireNonNull(out));
             last = index;
             remember(logged.transaction());
@@ -293,8 +374,10 @@ final class TransactionFiles implements AutoCloseable {
 
     void flush() {
         try {
-            if (out != null) {
-                out.flush();
+            synchronized (appending) {
+                if (out != null) {
+                    out.flush();
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -303,16 +386,18 @@ final class TransactionFiles implements AutoCloseable {
 
     /** Returns when all that was appended is on the disk. */
     void force() throws IOException {
-        flush();
-        for (Path file : unforced) {
-            force(file, StandardOpenOption.WRITE);
-        }
-        if (!unforced.isEmpty()) {
-            force(folder, StandardOpenOption.READ); // the names, too
-        }
-        unforced.clear();
-        if (out != null) {
-            unforced.add(requireNonNull(segments.lastEntry()).getValue().file()); // it goes on
+        synchronized (appending) {
+            flush();
+            for (Path file : unforced) {
+                force(file, StandardOpenOption.WRITE);
+            }
+            if (!unforced.isEmpty()) {
+                force(folder, StandardOpenOption.READ); // the names, too
+            }
+            unforced.clear();
+            if (out != null) {
+                unforced.add(requireNonNull(segments.lastEntry()).getValue().file()); // it goes on
+            }
         }
     }
 
@@ -344,7 +429,11 @@ final class TransactionFiles implements AutoCloseable {
         out = new DataOutputStream(new BufferedOutputStream(stream, 64 * 1024));
         written = size;
         unforced.add(file);
+        TransactionSegment before = segments.get(first);
         add(first, file);
+        if (size == 0 || (before != null && before.isKnownToHave(key.active()))) {
+            requireNonNull(segments.get(first)).noteKey(key.active());
+        }
     }
 
     /**
@@ -433,7 +522,8 @@ final class TransactionFiles implements AutoCloseable {
     private final class Backwards {
         private List<LoggedTransaction> block = List.of();
 
-        @Nullable LoggedTransaction get(long index) {
+        @Nullable
+        LoggedTransaction get(long index) {
             if (index < firstIndex()) {
                 return null;
             }
@@ -452,9 +542,11 @@ final class TransactionFiles implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        if (out != null) {
-            out.close();
-            out = null;
+        synchronized (appending) {
+            if (out != null) {
+                out.close();
+                out = null;
+            }
         }
     }
 }

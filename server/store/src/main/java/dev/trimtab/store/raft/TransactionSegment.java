@@ -7,6 +7,7 @@ import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.LoggedTransaction;
 import dev.trimtab.core.log.StoreFormat;
 import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -39,13 +40,16 @@ final class TransactionSegment {
 
     private final long first;
     private final Path file;
-    private final DataKey key;
+    private final Keyring key;
     private final TreeMap<Long, Long> blocks = new TreeMap<>();
     private long nextIndex;
     private long nextOffset;
 
+    /** The key that all of it was found to have. */
+    private volatile String keyId = "";
+
     /** @param first index of the transaction that the file begins with */
-    TransactionSegment(long first, Path file, DataKey key) {
+    TransactionSegment(long first, Path file, Keyring key) {
         this.first = first;
         this.file = file;
         this.key = key;
@@ -58,14 +62,23 @@ final class TransactionSegment {
 
     /** Writes one transaction as it is read here, and tells how many bytes it took. */
     long write(LoggedTransaction logged, DataOutputStream out) throws IOException {
-        byte[] encrypted = key.encrypt(PURPOSE, StoreOperation.bytes(bytes -> {
-            StoreFormat.writeLogged(logged, bytes);
-            bytes.write(logged.transaction().payload());
-        }));
+        return write(
+                key.encrypt(PURPOSE, StoreOperation.bytes(bytes -> {
+                    StoreFormat.writeLogged(logged, bytes);
+                    bytes.write(logged.transaction().payload());
+                })),
+                out);
+    }
+
+    private static int crc(byte[] bytes) {
         var crc = new CRC32();
-        crc.update(encrypted);
+        crc.update(bytes);
+        return (int) crc.getValue();
+    }
+
+    private static long write(byte[] encrypted, DataOutputStream out) throws IOException {
         out.writeInt(encrypted.length);
-        out.writeInt((int) crc.getValue());
+        out.writeInt(crc(encrypted));
         out.write(encrypted);
         return HEADER_BYTES + (long) encrypted.length;
     }
@@ -129,6 +142,46 @@ final class TransactionSegment {
         return isChanged;
     }
 
+    boolean isKnownToHave(DataKey active) {
+        return keyId.equals(active.id());
+    }
+
+    void noteKey(DataKey active) {
+        keyId = active.id();
+    }
+
+    /**
+     * Writes a copy of the file with the active key, and forces it if it differs. A transaction with a wrong checksum is copied as it is.
+     *
+     * @param last the file must have it
+     * @return whether the copy differs
+     */
+    boolean reencryptTo(Path copy, long last, DataKey active) throws IOException {
+        boolean differs = endOf(last) != Files.size(file);
+        try (var in = open(0);
+                var stream = new FileOutputStream(copy.toFile());
+                var out = new DataOutputStream(new BufferedOutputStream(stream, BLOCK_BYTES))) {
+            for (long index = first; index <= last; index++) {
+                int length = in.readInt();
+                int expected = in.readInt();
+                byte[] encrypted = in.readNBytes(length);
+                if (active.isNamedBy(encrypted) || crc(encrypted) != expected) {
+                    out.writeInt(length);
+                    out.writeInt(expected);
+                    out.write(encrypted);
+                } else {
+                    write(active.encrypt(PURPOSE, key.decrypt(PURPOSE, encrypted)), out);
+                    differs = true;
+                }
+            }
+            out.flush();
+            if (differs) {
+                stream.getFD().sync();
+            }
+        }
+        return differs;
+    }
+
     private static LoggedTransaction logged(byte[] bytes) throws IOException {
         return StoreFormat.readLogged(new DataInputStream(new ByteArrayInputStream(bytes)));
     }
@@ -183,9 +236,7 @@ final class TransactionSegment {
             int length = in.readInt();
             int expected = in.readInt();
             byte[] transaction = in.readNBytes(length);
-            var crc = new CRC32();
-            crc.update(transaction);
-            if (transaction.length == length && (int) crc.getValue() == expected) {
+            if (transaction.length == length && crc(transaction) == expected) {
                 return key.decrypt(PURPOSE, transaction);
             }
         } catch (EOFException | IllegalArgumentException _) {

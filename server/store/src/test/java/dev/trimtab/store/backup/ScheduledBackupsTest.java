@@ -34,7 +34,7 @@ class ScheduledBackupsTest {
     private final Targets targets = new Targets(new ChangeFeed(1000));
     private Instant now = NOON;
     private boolean isDiskFull;
-    private final Backups backups = new Backups(ALLOW, targets, TestKey.KEY, List.of(() -> out -> {
+    private final Backups backups = new Backups(ALLOW, targets, TestKey.RING, List.of(() -> out -> {
         out.add("content", new byte[100_000]);
         if (isDiskFull) {
             throw new IOException("No space left on device");

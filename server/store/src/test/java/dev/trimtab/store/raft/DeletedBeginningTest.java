@@ -117,7 +117,7 @@ class DeletedBeginningTest {
         Node(Path data) throws IOException {
             store = RaftConfigStore.open(
                     TestSettings.singleNode(data, TestKey.KEY).withBounds(TestSettings.SMALL_FILES));
-            checkpoints = new CheckpointFolder(data.resolve("checkpoints"), TestKey.KEY, 20);
+            checkpoints = new CheckpointFolder(data.resolve("checkpoints"), store.keyring(), 20);
             service = new TransactionService(
                     store,
                     TestModels.all(),
@@ -131,7 +131,7 @@ class DeletedBeginningTest {
                     .start(new Retention(store, targets, checkpoints, Clock.systemUTC())
                             .controller(Duration.ofMillis(5)));
             backups = new Backups(
-                    (_, _, _) -> PolicyDecision.EVERYTHING, targets, TestKey.KEY, List.of(store, checkpoints));
+                    (_, _, _) -> PolicyDecision.EVERYTHING, targets, store.keyring(), List.of(store, checkpoints));
         }
 
         Revision revision() {

@@ -3,7 +3,7 @@ package dev.trimtab.store.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.log.StoreState;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.FileKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Adapters refuse a term that is lower than one they have seen. */
 class RestoredTermsTest {
-    private final DataKey key = DataKey.random();
+    private final FileKeys key = FileKeys.random();
 
     @Test
     void secondRestoreOfTheSameBackupGivesHigherTermsThanTheFirst(@TempDir Path first, @TempDir Path second)
@@ -31,7 +31,9 @@ class RestoredTermsTest {
     }
 
     private RaftConfigStore restore(StoreState state, Path folder) throws IOException {
-        Files.write(folder.resolve(Origin.NAME), Origin.encode(state, key));
+        try (var data = DataFolder.open(folder, key)) {
+            Files.write(folder.resolve(Origin.NAME), Origin.encode(state, data.keyring()));
+        }
         return RaftConfigStore.open(TestSettings.singleNode(folder, key));
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.FileKeys;
 import dev.trimtab.core.log.encryption.TestKey;
 import dev.trimtab.core.runtime.StartException;
 import java.io.IOException;
@@ -57,7 +57,7 @@ class StoreStartTest {
         byte[] log = Files.readAllBytes(segment());
 
         assertThatExceptionOfType(StartException.class)
-                .isThrownBy(() -> RaftConfigStore.open(TestSettings.singleNode(folder, DataKey.random())))
+                .isThrownBy(() -> RaftConfigStore.open(TestSettings.singleNode(folder, FileKeys.random())))
                 .withMessageContaining("is encrypted with another key");
 
         assertThat(segment()).hasBinaryContent(log);
@@ -70,7 +70,7 @@ class StoreStartTest {
 
         assertThatExceptionOfType(StartException.class)
                 .isThrownBy(this::open)
-                .withMessageContaining("is of format 'trimtab-store 99', this version reads 'trimtab-store 5'");
+                .withMessageContaining("is of format 'trimtab-store 99', this version reads 'trimtab-store 6'");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.trimtab.store.raft;
 
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.KeyWrapper;
 import dev.trimtab.testing.Timeouts;
 import java.nio.file.Path;
 
@@ -10,7 +10,7 @@ public final class TestSettings {
 
     private TestSettings() {}
 
-    public static RaftSettings singleNode(Path folder, DataKey key) {
+    public static RaftSettings singleNode(Path folder, KeyWrapper key) {
         return RaftSettings.singleNode(folder, key).withTimeouts(Timeouts.AWAIT, Timeouts.COMMIT);
     }
 }

@@ -211,7 +211,7 @@ class TransactionFilesTest {
     }
 
     private TransactionFiles open() throws IOException {
-        return TransactionFiles.open(folder, TestKey.KEY, SEGMENT_BYTES);
+        return TransactionFiles.open(folder, TestKey.RING, SEGMENT_BYTES);
     }
 
     private List<Path> list() throws IOException {

@@ -2,7 +2,8 @@ package dev.trimtab.core.log.backup;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.KeyWrapper;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.File;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -48,13 +48,15 @@ public final class BackupFile {
     /** Files of the data folder, and of folders in it; nothing else is unpacked. */
     private static final Pattern NAME = Pattern.compile("([a-z]+/)?[A-Za-z0-9][A-Za-z0-9.-]*");
 
+    private static final int SMALL_BYTES_MAX = 64 << 10;
+
     private final Path file;
 
     public BackupFile(Path file) {
         this.file = file;
     }
 
-    /** The marker of a backup, with the id of its encryption key. */
+    /** The marker of a backup, with the id of the key that opens it. */
     static byte[] mark(String keyId) {
         return (FORMAT + " " + keyId + "\n").getBytes(US_ASCII);
     }
@@ -66,12 +68,12 @@ public final class BackupFile {
      * @param key of the server that the backup was taken of
      * @throws IOException in one sentence for people: the file is no whole backup, or of another key, or the folder is not empty or cannot be written
      */
-    public void restore(Path folder, DataKey key) throws IOException {
+    public void restore(Path folder, KeyWrapper key) throws IOException {
         restore(folder, key, false);
     }
 
     /** The same, with the file {@link #HOLD} if {@code holds}. */
-    public void restore(Path folder, DataKey key, boolean holds) throws IOException {
+    public void restore(Path folder, KeyWrapper key, boolean holds) throws IOException {
         requireEmpty(folder);
         try (var zip = open()) {
             List<? extends ZipEntry> entries = Collections.list(zip.entries());
@@ -122,16 +124,41 @@ public final class BackupFile {
         }
     }
 
-    private void check(ZipFile zip, List<? extends ZipEntry> entries, DataKey key) throws IOException {
+    /**
+     * The keys of a backup.
+     *
+     * @param keyFile id of the key that opens it
+     * @param dataKeys ids of those in its keyring
+     */
+    public record Keys(String keyFile, List<String> dataKeys) {}
+
+    /** Needs no key. */
+    public Keys keys() throws IOException {
+        try (var zip = open()) {
+            String keyFile = keyFileOf(zip);
+            ZipEntry keyring = zip.getEntry(WrappedKeyring.FILE);
+            return new Keys(
+                    keyFile,
+                    keyring == null
+                            ? List.of(keyFile)
+                            : WrappedKeyring.decode(content(zip, keyring)).keys());
+        }
+    }
+
+    private String keyFileOf(ZipFile zip) throws IOException {
         ZipEntry mark = zip.getEntry(MARK);
-        byte[] wanted = mark(key.id());
-        byte[] found = mark == null ? new byte[0] : content(zip, mark, wanted.length);
-        if (!new String(found, US_ASCII).startsWith(FORMAT + " ")) {
+        String found = mark == null ? "" : new String(content(zip, mark), US_ASCII);
+        if (!found.matches(FORMAT + " [0-9a-f]{16}\n")) {
             throw new IOException("the file " + file + " is no backup that this version reads");
         }
-        if (!Arrays.equals(found, wanted)) {
+        return found.substring(FORMAT.length()).strip();
+    }
+
+    private void check(ZipFile zip, List<? extends ZipEntry> entries, KeyWrapper key) throws IOException {
+        String needed = keyFileOf(zip);
+        if (!key.ids().contains(needed)) {
             throw new IOException("the backup " + file + " was encrypted with another key than the one that the setting"
-                    + " data-key names: put the key file of its server there");
+                    + " data-key names: put the key file of its time there, which has key " + needed);
         }
         for (ZipEntry entry : entries) {
             if (!NAME.matcher(entry.getName()).matches()) {
@@ -157,10 +184,10 @@ public final class BackupFile {
         return names;
     }
 
-    private byte[] content(ZipFile zip, ZipEntry entry, int length) throws IOException {
+    private byte[] content(ZipFile zip, ZipEntry entry) throws IOException {
         checkContent(zip, entry);
         try (InputStream in = zip.getInputStream(entry)) {
-            return in.readNBytes(length + 1);
+            return in.readNBytes(SMALL_BYTES_MAX);
         }
     }
 

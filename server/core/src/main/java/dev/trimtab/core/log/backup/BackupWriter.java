@@ -18,7 +18,7 @@ public final class BackupWriter {
 
     private final ZipOutputStream zip;
 
-    /** @param keyId of the key by which the files are encrypted */
+    /** @param keyId of the key that opens it */
     public BackupWriter(OutputStream out, String keyId) throws IOException {
         zip = new ZipOutputStream(out);
         zip.setLevel(Deflater.NO_COMPRESSION); // nothing that is encrypted becomes shorter

@@ -5,6 +5,7 @@ import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.backup.BackupPart;
 import dev.trimtab.core.log.backup.BackupWriter;
 import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Decoded;
@@ -37,6 +38,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +66,7 @@ public final class CheckpointFolder implements BackupPart {
     private static final String PURPOSE = "checkpoint";
 
     private final Path folder;
-    private final DataKey key;
+    private final Keyring key;
     private final int every;
     private Map<SavedTarget, TreeFile> files = Map.of();
     /** Those of the checkpoint before. */
@@ -76,15 +78,18 @@ public final class CheckpointFolder implements BackupPart {
     /** Number of the erasure that the newest checkpoint comes after. Those from before it are not kept. */
     private volatile long erasure;
 
+    /** The key that all of the newest checkpoint has; null without a checkpoint, and empty if that is not the active one. */
+    private volatile @Nullable String keyId;
+
     private final List<Set<String>> inBackups = new ArrayList<>();
 
     /** @param folder is made when the first checkpoint is written */
-    public CheckpointFolder(Path folder, DataKey key) {
+    public CheckpointFolder(Path folder, Keyring key) {
         this(folder, key, EVERY);
     }
 
     /** @param every after how many transactions a new checkpoint is worth its cost */
-    public CheckpointFolder(Path folder, DataKey key, int every) {
+    public CheckpointFolder(Path folder, Keyring key, int every) {
         this.folder = folder;
         this.key = key;
         this.every = every;
@@ -113,16 +118,22 @@ public final class CheckpointFolder implements BackupPart {
         requireRoom();
         Set<String> before = names();
         Map<SavedTarget, TreeFile> written = new HashMap<>();
+        DataKey active = key.active();
+        boolean continues = checkpoint.erasure() == erasure && (active.id().equals(keyId) || !key.hasOlderKeys());
+        if (!continues) {
+            earlier = Map.of();
+        }
         boolean isWritten = false;
         try {
-            writeFiles(checkpoint, snapshots, written);
+            writeFiles(checkpoint, snapshots, written, active);
             isWritten = true;
         } finally {
             if (!isWritten) {
                 deleteAllBut(before);
             }
         }
-        earlier = checkpoint.erasure() == erasure ? files : Map.of();
+        earlier = continues ? files : Map.of();
+        keyId = active.id();
         files = written;
         erasure = checkpoint.erasure();
         notifyAll();
@@ -132,6 +143,23 @@ public final class CheckpointFolder implements BackupPart {
     /** Number of the newest erasure whose secrets no checkpoint has. Does not wait for one that is being written. */
     public long erasure() {
         return erasure;
+    }
+
+    /** Whether the newest checkpoint has an older data key, so that a new one is due. Does not wait for one that is being written. */
+    public boolean needsOlderKey() {
+        String own = keyId;
+        return own != null && key.hasOlderKeys() && !own.equals(key.active().id());
+    }
+
+    /** Deletes the files with older data keys. Returns false while a start or a backup needs them. */
+    public synchronized boolean deleteOlderKeys() throws IOException {
+        if (needsOlderKey() || !inBackups.isEmpty()) {
+            return false;
+        }
+        if (Files.isDirectory(folder)) {
+            clean(newest);
+        }
+        return true;
     }
 
     /** The first part of a backup: it waits until no checkpoint has secrets that were erased in the store. */
@@ -169,19 +197,22 @@ public final class CheckpointFolder implements BackupPart {
     }
 
     private void writeFiles(
-            Checkpoint checkpoint, Map<SavedTarget, TargetSnapshot> snapshots, Map<SavedTarget, TreeFile> written)
+            Checkpoint checkpoint,
+            Map<SavedTarget, TargetSnapshot> snapshots,
+            Map<SavedTarget, TreeFile> written,
+            DataKey active)
             throws IOException {
         for (var one : snapshots.entrySet()) {
             SavedTarget saved = one.getKey();
             TreeFile file = earlier.get(saved);
             if (file == null) {
-                file = TreeFile.write(folder, key, one.getValue());
+                file = TreeFile.write(folder, active, one.getValue());
             }
             written.put(saved, file);
         }
         writeWhole(
                 checkpoint.transaction() + ".checkpoint",
-                key.encrypt(PURPOSE, new Manifest(checkpoint, written).encode()));
+                active.encrypt(PURPOSE, new Manifest(checkpoint, written).encode()));
     }
 
     private void writeWhole(String name, byte[] bytes) throws IOException {
@@ -241,8 +272,20 @@ public final class CheckpointFolder implements BackupPart {
         if (erasure > 0) {
             kept.headMap(last, false).values().removeIf(this::isBeforeErasure);
         }
+        if (key.hasOlderKeys() && !needsOlderKey()) {
+            kept.headMap(last, false).values().removeIf(file -> !hasActiveKey(file));
+        }
         first = kept.size() == KEPT ? kept.firstKey() : 0;
         return kept;
+    }
+
+    /** A checkpoint's own file has the same key as its configurations. */
+    private boolean hasActiveKey(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return key.active().isNamedBy(in.readNBytes(DataKey.OVERHEAD_BYTES));
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private boolean isBeforeErasure(Path file) {
@@ -262,6 +305,7 @@ public final class CheckpointFolder implements BackupPart {
             if (manifest != null && belongs.test(manifest.checkpoint()) && isWhole(manifest)) {
                 files = manifest.files();
                 erasure = manifest.checkpoint().erasure();
+                keyId = hasActiveKey(file) ? key.active().id() : "";
                 long transaction = manifest.checkpoint().transaction();
                 earlier = Optional.ofNullable(kept(transaction).lowerEntry(transaction))
                         .flatMap(before -> read(before.getValue()))
@@ -303,13 +347,24 @@ public final class CheckpointFolder implements BackupPart {
     @Override
     public synchronized Kept keep() throws IOException {
         Set<String> names = needed(kept(newest).values());
+        Map<String, byte[]> manifests = new HashMap<>(); // one may be written again under its name
+        for (String name : names) {
+            if (NAME.matcher(name).matches()) {
+                manifests.put(name, Files.readAllBytes(folder.resolve(name)));
+            }
+        }
         inBackups.add(names);
         return new Kept() {
             @Override
             public void write(BackupWriter out) throws IOException {
                 for (String name : names) {
                     Path file = folder.resolve(name);
-                    out.add(folder.getFileName() + "/" + name, file, Files.size(file));
+                    byte[] manifest = manifests.get(name);
+                    if (manifest == null) {
+                        out.add(folder.getFileName() + "/" + name, file, Files.size(file));
+                    } else {
+                        out.add(folder.getFileName() + "/" + name, manifest);
+                    }
                 }
             }
 

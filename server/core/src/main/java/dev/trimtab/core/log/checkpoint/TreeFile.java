@@ -1,6 +1,7 @@
 package dev.trimtab.core.log.checkpoint;
 
 import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
@@ -44,7 +45,7 @@ record TreeFile(String name, long crc) {
         return new TreeFile(name, crc.getValue());
     }
 
-    InputStream open(Path folder, DataKey key) throws IOException {
+    InputStream open(Path folder, Keyring key) throws IOException {
         return key.decrypting(
                 PURPOSE, new BufferedInputStream(Files.newInputStream(folder.resolve(name)), BUFFER_BYTES));
     }

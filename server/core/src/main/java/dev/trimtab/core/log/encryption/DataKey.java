@@ -3,7 +3,6 @@ package dev.trimtab.core.log.encryption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -19,14 +18,15 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The key by which everything is encrypted that a server keeps on disk. Thread-safe.
+ * One key, of a {@link Keyring} or of a key file. Thread-safe.
  *
- * <p>Each piece has a random nonce of 192 bits, so that one key is good for any number of them; AES-GCM by itself has 96 bits, which a busy log
- * would use up in weeks. Source: XAES-256-GCM, c2sp.org/XAES-256-GCM.
+ * <p>Each piece begins with a nonce of 192 bits: the key's id, and 128 random bits. So one key is good for any number of pieces; AES-GCM by itself
+ * has 96 bits, which a busy log would use up in weeks. Before format 6 all of the nonce was random. Source: XAES-256-GCM, c2sp.org/XAES-256-GCM.
  */
 public final class DataKey {
     public static final int BYTES = 32;
     static final int NONCE_BYTES = 24;
+    private static final int ID_BYTES = 8;
     private static final int BLOCK_BYTES = 16;
     private static final int TAG_BYTES = 16;
     /** The size overhead of encryption. */
@@ -36,6 +36,7 @@ public final class DataKey {
 
     private final SecretKeySpec key;
     private final byte[] subkey;
+    private final byte[] id;
     private final SecureRandom random = new SecureRandom();
     /** To make the ciphers takes several times as long as to encrypt a transaction, so they are used again. */
     private final Queue<Ciphers> idle = new ArrayBlockingQueue<>(IDLE_MAX);
@@ -55,6 +56,9 @@ public final class DataKey {
         this.key = new SecretKeySpec(key, "AES");
         try {
             this.subkey = doubled(newCiphers(this.key).blocks().doFinal(new byte[BLOCK_BYTES]));
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(this.key);
+            this.id = Arrays.copyOf(mac.doFinal("id".getBytes(UTF_8)), ID_BYTES);
         } catch (GeneralSecurityException e) {
             throw missing(e);
         }
@@ -68,13 +72,17 @@ public final class DataKey {
 
     /** Identifies the key without revealing anything about it. */
     public String id() {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(key);
-            return HexFormat.of().formatHex(mac.doFinal("id".getBytes(UTF_8)), 0, 8);
-        } catch (GeneralSecurityException e) {
-            throw missing(e);
-        }
+        return HexFormat.of().formatHex(id);
+    }
+
+    /** The key itself. */
+    public byte[] bytes() {
+        return key.getEncoded();
+    }
+
+    /** Whether a piece has this key's id. */
+    public boolean isNamedBy(byte[] encrypted) {
+        return encrypted.length >= ID_BYTES && Arrays.equals(encrypted, 0, ID_BYTES, id, 0, ID_BYTES);
     }
 
     /**
@@ -85,6 +93,7 @@ public final class DataKey {
     public byte[] encrypt(String purpose, byte[] plain) {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
+        System.arraycopy(id, 0, nonce, 0, ID_BYTES);
         return encrypt(purpose, plain, nonce);
     }
 
@@ -124,11 +133,6 @@ public final class DataKey {
     /** Encrypts what is too large for the memory. */
     public EncryptedOutput encrypting(String purpose, OutputStream to) throws IOException {
         return new EncryptedOutput(this, purpose, to);
-    }
-
-    /** Decrypts what {@link #encrypting} wrote; reading throws if any of it is damaged or missing. */
-    public InputStream decrypting(String purpose, InputStream from) throws IOException {
-        return new EncryptedInput(this, purpose, from);
     }
 
     private Ciphers ciphers(int mode, String purpose, byte[] nonce) throws GeneralSecurityException {

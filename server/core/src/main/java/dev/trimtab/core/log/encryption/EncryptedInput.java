@@ -10,7 +10,7 @@ import java.util.UUID;
 final class EncryptedInput extends InputStream {
     private static final int FRAME_BYTES_MAX = 1 << 20;
 
-    private final DataKey key;
+    private final Keyring key;
     private final String purpose;
     private final DataInputStream from;
     private byte[] frame = new byte[0];
@@ -18,7 +18,7 @@ final class EncryptedInput extends InputStream {
     private long number;
     private boolean isLast;
 
-    EncryptedInput(DataKey key, String purpose, InputStream from) throws IOException {
+    EncryptedInput(Keyring key, String purpose, InputStream from) throws IOException {
         this.key = key;
         this.from = new DataInputStream(from);
         this.purpose = purpose + " " + new UUID(this.from.readLong(), this.from.readLong());

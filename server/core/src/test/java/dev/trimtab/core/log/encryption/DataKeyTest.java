@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DataKeyTest {
-    private final DataKey key = TestKey.KEY;
+    private final DataKey key = TestKey.RING.active();
 
     /** The test vectors of c2sp.org/XAES-256-GCM. */
     @ParameterizedTest
@@ -69,7 +69,7 @@ class DataKeyTest {
     }
 
     private byte[] read(byte[] encrypted) throws IOException {
-        try (var in = key.decrypting("tree", new ByteArrayInputStream(encrypted))) {
+        try (var in = TestKey.RING.decrypting("tree", new ByteArrayInputStream(encrypted))) {
             return in.readAllBytes();
         }
     }

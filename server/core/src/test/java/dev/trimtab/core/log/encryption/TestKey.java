@@ -1,10 +1,14 @@
 package dev.trimtab.core.log.encryption;
 
 import java.util.Arrays;
+import java.util.List;
 
 /** The key of all data that tests write. */
 public final class TestKey {
-    public static final DataKey KEY = new DataKey(filled(1));
+    public static final FileKeys KEY = new FileKeys(List.of(new DataKey(filled(1))));
+
+    /** For files without a store. */
+    public static final Keyring RING = Keyring.inMemory();
 
     private TestKey() {}
 

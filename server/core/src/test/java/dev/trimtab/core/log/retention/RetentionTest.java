@@ -47,7 +47,7 @@ class RetentionTest {
     private final ConfigStore store = ConfigStore.inMemory();
     private final AtomicReference<Instant> now = new AtomicReference<>(NOON);
     private Targets targets = new Targets(new ChangeFeed(1000));
-    private CheckpointFolder checkpoints = new CheckpointFolder(folder, TestKey.KEY);
+    private CheckpointFolder checkpoints = new CheckpointFolder(folder, TestKey.RING);
     private TransactionService service = service();
     private Retention retention = retention();
     private Supervised deleting;
@@ -206,7 +206,7 @@ class RetentionTest {
     }
 
     private void start() throws IOException {
-        checkpoints = new CheckpointFolder(folder, TestKey.KEY, 20);
+        checkpoints = new CheckpointFolder(folder, TestKey.RING, 20);
         service.start(checkpoints, List::of);
         retention = retention();
         deleting = new Supervisor().start(retention.controller(Duration.ofMillis(5)));

@@ -13,6 +13,7 @@ import dev.trimtab.contract.gitops.SealingKeyDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.port.alarm.AlarmSource;
+import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.runtime.controller.Controller;
@@ -38,6 +39,7 @@ public final class GitOpsFeature implements Feature {
     private final ReadService reads;
     private final People people;
     private final GitOps gitOps;
+    private final SealingKeys sealingKeys;
     private final Authorities authorities;
 
     /** @param clones gets a cache of each repository */
@@ -55,6 +57,7 @@ public final class GitOpsFeature implements Feature {
         this.reads = kernel.reads();
         this.people = people;
         authorities = new Authorities(kernel.targets(), kernel.models(), ownership);
+        sealingKeys = new SealingKeys(kernel.store());
         var services = new Services(
                 kernel.store(),
                 kernel.targets(),
@@ -62,13 +65,18 @@ public final class GitOpsFeature implements Feature {
                 changeRequests,
                 past,
                 authorities,
-                new SealingKeys(kernel.store()),
+                sealingKeys,
                 new RolloutProgress(unfinishedWork),
                 unrestored,
                 logins,
                 clones,
                 kernel.clock());
         gitOps = new GitOps(services, kernel.reads(), kernel.models(), kernel.authorizer(), supervisor);
+    }
+
+    @Override
+    public List<RotatingKey> keys() {
+        return List.of(sealingKeys);
     }
 
     GitOps gitOps() {

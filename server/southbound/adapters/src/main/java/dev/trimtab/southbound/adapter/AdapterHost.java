@@ -14,7 +14,7 @@ import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordStore;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.target.AdapterAccess;
 import dev.trimtab.core.target.ConnectionSettings.Embedded;
 import dev.trimtab.core.target.Models;
@@ -75,7 +75,7 @@ public final class AdapterHost implements AutoCloseable {
             RecordStore store,
             long generation,
             CredentialSource credentials,
-            DataKey key,
+            Keyring key,
             Runnable confirmLeadership) {}
 
     public AdapterHost(Adapters adapters, AdapterConfig config, Services services) {
@@ -286,7 +286,7 @@ public final class AdapterHost implements AutoCloseable {
             Function<TargetId, Set<String>> adaptersOfTargets,
             Storage storage,
             Path cacheFolder,
-            DataKey key,
+            Keyring key,
             Fence fence)
             implements AdapterContext {
         @Override

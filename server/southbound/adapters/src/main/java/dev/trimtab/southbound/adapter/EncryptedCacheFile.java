@@ -2,19 +2,45 @@ package dev.trimtab.southbound.adapter;
 
 import dev.trimtab.adapter.kit.CacheFile;
 import dev.trimtab.adapter.kit.DurableFile;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A file of an adapter's cache, encrypted with the data key.
  *
  * @param plain its name without the ending {@code .encrypted}; an earlier release may have left it there in the clear
  */
-record EncryptedCacheFile(Path plain, DataKey key) implements CacheFile {
+public record EncryptedCacheFile(Path plain, Keyring key) implements CacheFile {
     private static final String PURPOSE = "adapter-cache";
+    private static final String ENDING = ".encrypted";
+
+    /** An adapter and a change of the data key may write the same file. */
+    private static final Object WRITING = new Object();
+
+    /** Encrypts all such files of all adapters with the active key. */
+    public static void rewriteAll(Path cache, Keyring key) throws IOException {
+        try (Stream<Path> all = Files.isDirectory(cache) ? Files.walk(cache, 2) : Stream.empty()) {
+            for (Path file : all.toList()) {
+                String name = file.getFileName().toString();
+                synchronized (WRITING) {
+                    if (name.endsWith(ENDING + ".next")) {
+                        Files.deleteIfExists(file);
+                    } else if (name.endsWith(ENDING)) {
+                        var one = new EncryptedCacheFile(
+                                file.resolveSibling(name.substring(0, name.length() - ENDING.length())), key);
+                        Optional<byte[]> content = one.read();
+                        if (content.isPresent()) {
+                            one.write(content.get());
+                        }
+                    }
+                }
+            }
+        }
+    }
 
     @Override
     public Optional<byte[]> read() throws IOException {
@@ -24,7 +50,7 @@ record EncryptedCacheFile(Path plain, DataKey key) implements CacheFile {
             Files.deleteIfExists(beside(".next"));
             Files.delete(plain);
         }
-        return new DurableFile(beside(".encrypted")).read().flatMap(this::decrypt);
+        return new DurableFile(beside(ENDING)).read().flatMap(this::decrypt);
     }
 
     private Optional<byte[]> decrypt(byte[] encrypted) {
@@ -37,7 +63,9 @@ record EncryptedCacheFile(Path plain, DataKey key) implements CacheFile {
 
     @Override
     public void write(byte[] content) throws IOException {
-        new DurableFile(beside(".encrypted")).write(key.encrypt(PURPOSE, content));
+        synchronized (WRITING) {
+            new DurableFile(beside(ENDING)).write(key.encrypt(PURPOSE, content));
+        }
     }
 
     private Path beside(String ending) {

@@ -3,7 +3,7 @@ package dev.trimtab.southbound.adapter;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ class EncryptedCacheFileTest {
     @Test
     void fileOfAnEarlierReleaseIsEncryptedAndOnlyItsKeyReadsIt() throws IOException {
         Path plain = Files.writeString(folder.resolve("subscribers.json"), IMSI);
-        var file = new EncryptedCacheFile(plain, DataKey.random());
+        var file = new EncryptedCacheFile(plain, Keyring.inMemory());
 
         assertThat(file.read()).contains(IMSI.getBytes(ISO_8859_1));
 
@@ -28,6 +28,6 @@ class EncryptedCacheFileTest {
                 .content(ISO_8859_1)
                 .doesNotContain(IMSI);
         assertThat(file.read()).contains(IMSI.getBytes(ISO_8859_1));
-        assertThat(new EncryptedCacheFile(plain, DataKey.random()).read()).isEmpty();
+        assertThat(new EncryptedCacheFile(plain, Keyring.inMemory()).read()).isEmpty();
     }
 }

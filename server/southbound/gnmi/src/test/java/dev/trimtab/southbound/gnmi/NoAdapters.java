@@ -4,7 +4,7 @@ import dev.trimtab.connections.CredentialSource;
 import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
-import dev.trimtab.core.log.encryption.DataKey;
+import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.southbound.adapter.AdapterConfig;
 import dev.trimtab.southbound.adapter.AdapterHost;
@@ -23,7 +23,7 @@ final class NoAdapters {
                     ConfigStore.inMemory(),
                     0,
                     CredentialSource.NONE,
-                    DataKey.random(),
+                    Keyring.inMemory(),
                     () -> {}));
 
     private NoAdapters() {}

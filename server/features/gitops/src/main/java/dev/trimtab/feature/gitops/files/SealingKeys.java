@@ -5,6 +5,7 @@ import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
@@ -18,9 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The server's keys for secrets in files, in a record of the store. The first one seals; each opens. Thread-safe. */
-public final class SealingKeys {
+public final class SealingKeys implements RotatingKey {
 
     private static final int KEYS_MAX = 16;
+    private static final int ID_CHARS = 16;
 
     private final RecordStore store;
     private final Table<List<Sealed.Key>> table;
@@ -88,6 +90,26 @@ public final class SealingKeys {
         if (!store.change(with(keys).changes())) {
             throw new Failure.Unavailable("the sealing key", Duration.ofSeconds(1)).asException();
         }
+    }
+
+    @Override
+    public String name() {
+        return "sealing";
+    }
+
+    /** The end of the public key. */
+    @Override
+    public Optional<String> id() {
+        return all().stream().findFirst().map(Sealed.Key::publicKey).map(key -> key.substring(key.length() - ID_CHARS));
+    }
+
+    @Override
+    public String rotate(boolean atOnce) {
+        if (id().isEmpty()) {
+            return "there is no sealing key yet, so none was changed";
+        }
+        add(List.of(Sealed.Key.random()));
+        return "secrets in files are sealed to a new key from now on, and the earlier keys still open theirs; save it with 'trimtab git key --save FILE'";
     }
 
     /** All private keys, one on each line. */

@@ -19,7 +19,9 @@ import dev.trimtab.core.feed.ChangeFeed;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.core.log.checkpoint.CheckpointFolder;
+import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.log.encryption.TestKey;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.core.log.history.ReverseHistory;
 import dev.trimtab.core.log.history.SecretHolder;
 import dev.trimtab.core.port.plugin.Plugins;
@@ -136,10 +138,12 @@ class ErasureTest {
     }
 
     private static String decryptedCheckpoints(Path data) throws IOException {
+        var keyring = Keyring.open(
+                WrappedKeyring.decode(Files.readAllBytes(data.resolve(WrappedKeyring.FILE))), TestKey.KEY, _ -> {});
         var all = new StringBuilder();
         for (Path file : MoreFiles.listFiles(data.resolve("checkpoints"))) {
             if (file.toString().endsWith(".tree")) {
-                try (InputStream in = TestKey.KEY.decrypting("configuration", Files.newInputStream(file))) {
+                try (InputStream in = keyring.decrypting("configuration", Files.newInputStream(file))) {
                     all.append(new String(in.readAllBytes(), UTF_8));
                 }
             }
@@ -161,7 +165,7 @@ class ErasureTest {
         Node(Path data) throws IOException {
             store = RaftConfigStore.open(
                     TestSettings.singleNode(data, TestKey.KEY).withBounds(TestSettings.SMALL_FILES));
-            checkpoints = new CheckpointFolder(data.resolve("checkpoints"), TestKey.KEY, 50);
+            checkpoints = new CheckpointFolder(data.resolve("checkpoints"), store.keyring(), 50);
             service = new TransactionService(
                     store,
                     models,
@@ -172,7 +176,7 @@ class ErasureTest {
                     TransactionSettings.DEFAULT.withCommitTimeout(Timeouts.COMMIT));
             service.start(checkpoints, List::of);
             backups = new Backups(
-                    ALL, targets, TestKey.KEY, List.of(checkpoints.afterErasures(store), store, checkpoints));
+                    ALL, targets, store.keyring(), List.of(checkpoints.afterErasures(store), store, checkpoints));
         }
 
         /** Until there are several files of transactions, and two checkpoints. */

@@ -1,0 +1,93 @@
+package dev.trimtab.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.app.start.DataKeyFile;
+import dev.trimtab.store.node.ClusterSettings;
+import dev.trimtab.testing.OldCiphertext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The keys of a cluster change while it serves. */
+@Tag("integration")
+class ClusterKeysTest {
+    private static final String KEYS = "/api/v1/keys";
+    private static final Map<String, String> SMALL_LOG = Map.of("cluster-snapshot-kibibytes", "1024");
+
+    @TempDir
+    private Path folder;
+
+    private static JsonNode awaitKeys(TestCluster cluster, Predicate<JsonNode> holds) {
+        return await().atMost(TestCluster.PATIENCE.multipliedBy(3))
+                .until(() -> cluster.rest(1, "GET", KEYS, "").body(), holds);
+    }
+
+    private static boolean allHave(JsonNode status, String member, String value) {
+        return status.has("nodes")
+                && status.path("nodes")
+                        .valueStream()
+                        .allMatch(node -> node.path(member).asText().equals(value));
+    }
+
+    @Test
+    void keyIsRetiredOnlyWhenNoNodeHasAnythingThatItOpens() throws Exception {
+        try (var cluster = new TestCluster(folder).create(3, SMALL_LOG)) {
+            cluster.addTarget(1, "before");
+            var old = new OldCiphertext()
+                    .add(cluster.folder(3).resolve("data"))
+                    .add(cluster.folder(1).resolve("data"));
+            String firstFile =
+                    KeyRotationTest.id(cluster.rest(1, "GET", KEYS, "").body(), "key-file");
+            cluster.stop(3);
+
+            assertThat(cluster.rest(2, "POST", KEYS + "/data/rotate", "").status())
+                    .isEqualTo(200);
+            cluster.addTarget(2, "during");
+            JsonNode waiting = awaitKeys(
+                    cluster, status -> status.findValuesAsText("stage").equals(List.of("done", "done", "unknown")));
+            assertThat(waiting.path("older-data-keys")).hasSize(1);
+
+            new DataKeyFile(folder.resolve("data.key")).writeSuccessor(folder.resolve("next.key"), _ -> {});
+            Files.move(folder.resolve("next.key"), folder.resolve("data.key"), StandardCopyOption.REPLACE_EXISTING);
+            awaitKeys(cluster, status -> !status.path("nodes").toString().contains(firstFile));
+            assertThat(cluster.rest(1, "POST", KEYS + "/data/rotate", "").body().toString())
+                    .contains("may lack the new key file");
+
+            cluster.start(3, SMALL_LOG, ClusterSettings.VERSION);
+            awaitKeys(cluster, status -> status.path("older-data-keys").isEmpty() && allHave(status, "stage", "done"));
+            old.addKey(firstFile);
+            for (int node = 1; node <= 3; node++) {
+                Path place = cluster.folder(node);
+                await().atMost(TestCluster.PATIENCE)
+                        .untilAsserted(() -> assertThat(old.in(place)).isEmpty());
+            }
+
+            cluster.start(4, SMALL_LOG, ClusterSettings.VERSION);
+            cluster.join(4, 1);
+            cluster.lead(4);
+            assertThat(cluster.history(4)).contains("before", "during");
+            assertThat(cluster.rest(4, "GET", KEYS, "").body().path("older-data-keys"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void dataKeyStaysUntilAllNodesAreUpgraded() throws Exception {
+        try (var cluster = new TestCluster(folder)) {
+            cluster.start(1, Map.of(), 3);
+            cluster.init(1);
+            cluster.awaitAll();
+            assertThat(cluster.rest(1, "POST", KEYS + "/data/rotate", "").body().toString())
+                    .contains("when all nodes of the cluster are upgraded");
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package dev.trimtab.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.app.start.DataKeyFile;
+import dev.trimtab.core.log.backup.BackupFile;
+import dev.trimtab.testing.OldCiphertext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The keys of a single node change while it serves. */
+class KeyRotationTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final String KEYS = "/api/v1/keys";
+    private static final String SYSTEM = "/system/v1.0.x/system/system";
+
+    @TempDir
+    private Path folder;
+
+    private static void addTarget(RunningServer server, String name) {
+        assertThat(server.send("PUT", SYSTEM + "/targets/target/" + name, "{'model':'aether','version':'2.1.0'}")
+                        .status())
+                .isLessThan(300);
+    }
+
+    static String id(JsonNode status, String key) {
+        return status.path("keys")
+                .valueStream()
+                .filter(one -> one.path("name").asText().equals(key))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
+                .asText();
+    }
+
+    private static JsonNode awaitRetirement(RunningServer server) {
+        return await().atMost(PATIENCE)
+                .until(
+                        () -> server.get(KEYS),
+                        status -> status.path("older-data-keys").isEmpty());
+    }
+
+    private Path restore(Path backup, Path keyFile, String name) throws IOException {
+        Path place = Files.createDirectory(folder.resolve(name));
+        new BackupFile(backup)
+                .restore(place.resolve("data"), new DataKeyFile(Files.copy(keyFile, place.resolve("data.key"))).read());
+        return place;
+    }
+
+    /** Returns a copy of the earlier file. */
+    private Path changeKeyFile(Path place) throws IOException {
+        Path earlier = Files.copy(place.resolve("data.key"), folder.resolve("earlier.key"));
+        new DataKeyFile(earlier).writeSuccessor(folder.resolve("next.key"), _ -> {});
+        Files.move(folder.resolve("next.key"), place.resolve("data.key"), StandardCopyOption.REPLACE_EXISTING);
+        return earlier;
+    }
+
+    @Test
+    void restoredServerGetsRidOfItsKeyAcrossARestartAndEveryBackupOpens() throws Exception {
+        Path first = folder.resolve("first");
+        try (var server = new RunningServer(first, Map.of())) {
+            addTarget(server, "before");
+            server.download("/api/v1/backup", folder.resolve("before.zip"));
+        }
+        Path place = restore(folder.resolve("before.zip"), first.resolve("data.key"), "restored");
+        try (var server = RunningServer.on(place)) {
+            addTarget(server, "restored");
+            var old = new OldCiphertext().add(place.resolve("data"));
+            assertThat(old.in(place))
+                    .contains("data/origin", "data/transactions/1.transactions", "data/raft/trimtab-1.log");
+
+            assertThat(server.sendAs("reader", "POST", KEYS + "/data/rotate", "")
+                            .status())
+                    .isEqualTo(403);
+            assertThat(server.send("POST", KEYS + "/data/rotate", "").body().at("/status/older-data-keys"))
+                    .hasSize(1);
+            server.download("/api/v1/backup", folder.resolve("during.zip"));
+            server.restart(() -> {});
+            addTarget(server, "during");
+            awaitRetirement(server);
+
+            assertThat(old.in(place)).isEmpty();
+            server.restart(() -> {});
+            assertThat(server.get("/api/v1/transactions?target=system").findValuesAsText("principal"))
+                    .hasSize(3);
+            assertThat(server.get("/api/v1/transactions/1").toString()).contains("before");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(server.get("/api/v1/audit?action=administer")
+                                    .toString())
+                            .contains("is replaced by", "is retired"));
+        }
+        try (var server = RunningServer.on(restore(folder.resolve("during.zip"), first.resolve("data.key"), "again"))) {
+            assertThat(server.get(SYSTEM + "/targets/target/restored/model").asText())
+                    .isEqualTo("aether");
+            assertThat(server.get(KEYS).path("older-data-keys"))
+                    .as("it goes on with the change")
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void keyFileChangesAloneAndAnUnrelatedOneIsNotUsed() throws Exception {
+        Path place = folder.resolve("server");
+        Path earlier;
+        try (var server = new RunningServer(
+                place, Map.of("backup-folder", folder.resolve("backups").toString()))) {
+            await().atMost(PATIENCE).until(() -> server.get(SYSTEM + "/backups").has("last-file"));
+            JsonNode before = server.get(KEYS);
+            assertThat(before.path("earlier-backups")).isEmpty();
+            earlier = changeKeyFile(place);
+
+            JsonNode after = await().atMost(PATIENCE)
+                    .until(
+                            () -> server.get(KEYS),
+                            status -> !id(status, "key-file").equals(id(before, "key-file")));
+            assertThat(id(after, "data")).isEqualTo(id(before, "data"));
+            assertThat(after.at("/earlier-backups/0/key-file").asText()).isEqualTo(id(before, "key-file"));
+            assertThat(new OldCiphertext().addKey(id(before, "key-file")).in(place))
+                    .isEmpty();
+            assertThat(server.get(SYSTEM + "/keys/key/key-file/age-days").asInt(-1))
+                    .isZero();
+
+            Path scheduled = Path.of(after.at("/earlier-backups/0/file").asText());
+            restore(scheduled, earlier, "with-its-file");
+            restore(scheduled, place.resolve("data.key"), "with-the-new-file");
+            server.download("/api/v1/backup", folder.resolve("after.zip"));
+            assertThatIOException()
+                    .isThrownBy(() -> restore(folder.resolve("after.zip"), earlier, "refused"))
+                    .withMessageContaining(id(after, "key-file"));
+
+            Files.copy(earlier, place.resolve("data.key"), StandardCopyOption.REPLACE_EXISTING);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(
+                                    server.get(KEYS).at("/nodes/0/problem").asText())
+                            .contains("no longer has key"));
+            assertThat(server.get("/api/v1/health").path("status").asText()).isEqualTo("degraded");
+        }
+        byte[] keyring = Files.readAllBytes(place.resolve("data/keyring"));
+        assertThatThrownBy(() -> RunningServer.on(place)).hasMessageContaining("is encrypted with another key");
+        assertThat(place.resolve("data/keyring")).hasBinaryContent(keyring);
+        assertThatThrownBy(() -> new DataKeyFile(earlier).writeSuccessor(earlier, _ -> {}))
+                .hasMessageContaining("exists already");
+    }
+
+    @Test
+    void afterATheftAllKeysChangeUnderANewKeyFileAndTheSecretsAreListed() throws Exception {
+        Path place = folder.resolve("server");
+        try (var server = new RunningServer(place, Map.of())) {
+            server.send("PUT", SYSTEM + "/credentials/credential/lab", "{'files':{'token':'hunter2'}}");
+            server.get("/api/v1/sealing-key");
+            JsonNode before = server.get(KEYS);
+            assertThat(server.send("POST", KEYS + "/after-theft", "").body().toString())
+                    .contains("the key file has not changed");
+            assertThat(server.send("POST", KEYS + "/nothing/rotate", "").status())
+                    .isEqualTo(404);
+            assertThat(server.send("POST", KEYS + "/data/rotate?at-once=true", "")
+                            .status())
+                    .isEqualTo(400);
+            assertThat(server.get(KEYS).path("keys")).isEqualTo(before.path("keys"));
+
+            changeKeyFile(place);
+            server.restart(() -> {});
+            JsonNode done = server.send("POST", KEYS + "/after-theft", "").body();
+
+            assertThat(done.path("exposed").toString())
+                    .contains("credentials lab")
+                    .doesNotContain("hunter2");
+            assertThat(done.at("/status/keys").findValuesAsText("id"))
+                    .hasSameSizeAs(before.path("keys"))
+                    .doesNotContainAnyElementsOf(before.findValuesAsText("id"));
+            assertThat(before.path("keys").findValuesAsText("name")).contains("data", "key-file", "sealing");
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package dev.trimtab.core.log.encryption;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Encrypts a {@link Keyring}: the keys of a key file, or one day a key service. Immutable. */
+public interface KeyWrapper {
+    /** Of the key that wraps. */
+    String id();
+
+    /** Of all keys that it can unwrap with, the newest first. */
+    List<String> ids();
+
+    byte[] wrap(byte[] plain);
+
+    /** @param id one of {@link #ids} */
+    byte[] unwrap(String id, byte[] wrapped) throws IOException;
+
+    /** One of its keys itself: before format 6 that encrypted the data. */
+    Optional<DataKey> formerDataKey(String id);
+}
