@@ -31,6 +31,7 @@ nav:
       - how-to/install.md
       - how-to/deploy.md
       - how-to/run-a-server.md
+      - how-to/change-the-keys.md
       - cluster.md
       - upgrading.md
       - how-to/manage-people.md

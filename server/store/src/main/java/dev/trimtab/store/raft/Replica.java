@@ -32,6 +32,7 @@ final class Replica {
     private StagedBatches staged = new StagedBatches();
 
     private volatile long lastOfOlderKey;
+private volatile boolean hasState;
 
     private Replica(TransactionFiles transactions, Keyring keyring) {
         this.keyring = keyring;
@@ -83,10 +84,12 @@ final class Replica {
         return lastOfOlderKey;
     }
 
-    /** Begins with the state before the first entry of the log. */
-    void begin(Origin origin) throws IOException {
-        continueFrom(0, origin.read(transactions::append));
-    }
+    /** Begins with the state before the first entry of the log, unless it has a state already. */
+synchronized void begin(Origin origin) throws IOException {
+if (!hasState) {
+continueFrom(0, origin.read(transactions::append));
+}
+}
 
     /**
      * Applies the entry at {@code index}.
@@ -199,6 +202,7 @@ final class Replica {
         transactions.goOnAfter(state.lastIndex(), state.jumps().transactions());
         transactions.relyOnLast(index);
         view.replace(index, state);
+hasState = true;
     }
 
     void close() {

@@ -34,7 +34,7 @@ final class StoreService implements PrimitiveService {
     private final Origin origin;
     private final JournalFlush flush;
 
-    private boolean hasState;
+    
 
     StoreService(PrimitiveType<?, ?, ?> type, Replica replica, Origin origin, JournalFlush flush) {
         this.serializer = Serializer.using(type.namespace());
@@ -44,13 +44,7 @@ final class StoreService implements PrimitiveService {
         this.flush = flush;
     }
 
-    /** The service's life begins with a snapshot's state, or else with the one before the log. */
-    private void begin() throws IOException {
-        if (!hasState) {
-            replica.begin(origin);
-            hasState = true;
-        }
-    }
+
 
     @Override
     public byte[] apply(Commit<byte[]> commit) {
@@ -58,7 +52,7 @@ final class StoreService implements PrimitiveService {
             throw new IllegalStateException("this replica has stopped");
         }
         try {
-            begin();
+            replica.begin(origin);
             return applied(commit).encode();
         } catch (IOException | RuntimeException | Error e) {
             view.fail(e);
@@ -92,7 +86,7 @@ final class StoreService implements PrimitiveService {
             throw new IOError(new IOException("a stopped replica gives no snapshot"));
         }
         try {
-            begin();
+            replica.begin(origin);
             write(output);
         } catch (IOException | RuntimeException e) {
             view.fail(e);
@@ -112,7 +106,7 @@ final class StoreService implements PrimitiveService {
     public void restore(BackupInput input) {
         try (var in = new DataInputStream(replica.keyring().decrypting(SNAPSHOT, SnapshotFrames.input(input)))) {
             replica.readFrom(in);
-            hasState = true;
+            
         } catch (IOException | RuntimeException e) {
             var damaged = new IllegalStateException("the snapshot is damaged: " + e.getMessage(), e);
             view.fail(damaged);
