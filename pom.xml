@@ -107,6 +107,7 @@
     <logback.version>1.5.20</logback.version>
     <netty.version>4.1.137.Final</netty.version>
     <nimbus.version>10.9.1</nimbus.version>
+    <zxcvbn.version>1.9.0</zxcvbn.version>
     <oidc-sdk.version>11.39</oidc-sdk.version>
     <pcollections.version>4.0.2</pcollections.version>
     <opa-client.version>0.4.4</opa-client.version>
@@ -626,6 +627,11 @@
         <groupId>com.styra.opa</groupId>
         <artifactId>opa-java-wasm</artifactId>
         <version>${opa-wasm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nulab-inc</groupId>
+        <artifactId>zxcvbn</artifactId>
+        <version>${zxcvbn.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

@@ -39,6 +39,7 @@ export const routes: Routes = [
       { path: 'audit', title: 'Audit', loadComponent: () => import('./pages/audit/audit').then(m => m.AuditPage) },
       { path: 'roles', title: 'Roles', loadComponent: () => import('./pages/roles/roles').then(m => m.RolesPage) },
       { path: 'people', title: 'People', loadComponent: () => import('./pages/people/people').then(m => m.PeoplePage) },
+      { path: 'sessions', title: 'Sessions', loadComponent: () => import('./pages/people/sessions').then(m => m.SessionsPage) },
       { path: 'password', title: 'Password', loadComponent: () => import('./pages/password/password').then(m => m.PasswordPage) },
       { path: 'credentials', title: 'Credentials', loadComponent: () => import('./pages/credentials/credentials').then(m => m.CredentialsPage) },
       { path: 'plugins', title: 'Plugin hosts', loadComponent: () => import('./pages/plugins/plugins').then(m => m.PluginsPage) },

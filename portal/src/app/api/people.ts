@@ -58,9 +58,18 @@ export class People {
     await this.http.send('DELETE', url('/api/v1/service-accounts/{name}/tokens/{token}', { name: account, token: name }));
   }
 
-  /** Of whoever is signed in. All their other logins end. */
-  async changeOwnPassword(current: string, password: string): Promise<void> {
-    await this.http.send('PUT', url('/api/v1/me/password'), { body: { current, password } });
+  /** The hundred that were used last. */
+  sessions(ofAll: boolean, signal?: AbortSignal) {
+    return this.http.get(url('/api/v1/sessions'), ofAll ? { user: '*', limit: 100 } : { limit: 100 }, signal);
+  }
+
+  async endSession(id: string): Promise<void> {
+    await this.http.send('DELETE', url('/api/v1/sessions/{id}', { id }));
+  }
+
+  /** Of whoever is signed in. All their other logins end. Answers a warning if the password is weak. */
+  async changeOwnPassword(current: string, password: string): Promise<string | undefined> {
+    return (await this.http.send<{ warning?: string }>('PUT', url('/api/v1/me/password'), { body: { current, password } })).body.warning;
   }
 }
 

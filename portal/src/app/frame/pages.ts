@@ -79,6 +79,7 @@ export class Pages {
         { name: 'Workflows', link: '/workflows', rank: 40 },
         { name: 'History', link: '/history', words: 'transactions undo rollback' },
         { name: 'Changes', link: '/changes', words: 'review commit', isUnlisted: true },
+        { name: 'Your sessions', link: '/sessions', isUnlisted: true },
         { name: 'Change password', link: '/password', isUnlisted: true },
         { name: 'Manual', ...inManual(''), words: 'help docs documentation tutorials', isUnlisted: true },
       ]),

@@ -15,6 +15,7 @@ import { Theme } from './theme';
       <div class="name">{{ name() }}</div>
       <button mat-menu-item type="button" (click)="theme.toggle()">{{ theme.isDark() ? 'Light colours' : 'Dark colours' }}</button>
       <a mat-menu-item routerLink="/password">Change password</a>
+      <a mat-menu-item routerLink="/sessions">Your sessions</a>
       @if (manual) {
         <a mat-menu-item [href]="manual">Manual</a>
       }

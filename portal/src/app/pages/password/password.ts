@@ -12,7 +12,7 @@ import { ProblemNote } from '../../ui/problem-note';
     <h1>Change your password</h1>
     <p class="soft">You stay signed in here, and are signed out everywhere else.</p>
     @if (attempt.failure(); as error) { <tt-problem [error]="error" /> }
-    @if (isChanged()) { <p class="card" role="status">Your password is changed.</p> }
+    @if (isChanged()) { <p class="card" role="status">Your password is changed.@if (warning(); as text) { But {{ text }}. }</p> }
     <form class="card" [formRoot]="fields">
       <label for="current">Present password</label>
       <input id="current" class="input" type="password" autocomplete="current-password" [formField]="fields.current" />
@@ -34,6 +34,7 @@ export class PasswordPage {
   private readonly api = inject(People);
   protected readonly attempt = new Attempt();
   protected readonly isChanged = signal(false);
+  protected readonly warning = signal<string | undefined>(undefined);
   protected readonly fields = form(
     signal({ current: '', next: '', again: '' }),
     path => {
@@ -46,7 +47,7 @@ export class PasswordPage {
 
   private async change(): Promise<void> {
     const { current, next } = this.fields().value();
-    this.isChanged.set(await this.attempt.run(() => this.api.changeOwnPassword(current, next)));
+    this.isChanged.set(await this.attempt.run(async () => this.warning.set(await this.api.changeOwnPassword(current, next))));
     if (this.isChanged()) this.fields().reset({ current: '', next: '', again: '' });
   }
 }

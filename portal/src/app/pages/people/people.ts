@@ -2,16 +2,18 @@ import { Component, inject } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Session } from '../../api/session';
 import { AccountsCard } from './accounts-card';
+import { SessionsCard } from './sessions-card';
 
 /** Who may use the server: the people and programs that it knows by itself. */
 @Component({
   selector: 'tt-people',
-  imports: [AccountsCard, RouterLink],
+  imports: [AccountsCard, RouterLink, SessionsCard],
   template: `
     <h1>People</h1>
     <p class="soft">Who may use this server, and as what. <a routerLink="/roles">What each role may do</a></p>
     <tt-accounts-card kind="users" [mayChange]="mayChange()" />
     <tt-accounts-card kind="service-accounts" [mayChange]="mayChange()" />
+    <tt-sessions-card [ofAll]="true" [mayEnd]="mayChange()" />
   `,
 })
 export class PeoplePage {

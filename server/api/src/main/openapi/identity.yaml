@@ -202,6 +202,63 @@ paths:
             application/json: {schema: {$ref: '#/components/schemas/Login'}}
         '403': {$ref: '#/components/responses/Denied'}
         '429': {$ref: '#/components/responses/Throttled'}
+  /api/v1/sessions:
+    get:
+      operationId: listSessions
+      x-right: guarded-read
+      tags: [session]
+      summary: List sessions and tokens, with their last use
+      description: Your own. Those of others are for administrators and auditors.
+      parameters:
+        - {name: user, in: query, description: 'Whose; `*` for everybody''s.', schema: {type: string, maxLength: 256}}
+        - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 1, maximum: 10000, default: 1000}}
+        - {$ref: '#/components/parameters/offset'}
+      responses:
+        <<: *read
+        '200':
+          description: The last used first.
+          content:
+            application/json:
+              schema:
+                title: SessionList
+                type: object
+                required: [sessions, total]
+                properties:
+                  sessions: {type: array, items: {$ref: '#/components/schemas/Session'}}
+                  total: {type: integer}
+        '403': {$ref: '#/components/responses/Denied'}
+    delete:
+      operationId: endSessions
+      x-right: administers
+      tags: [session]
+      summary: End all sessions and tokens of one user or service account
+      description: Your own. Those of others are for administrators.
+      parameters:
+        - {name: user, in: query, required: true, description: Whose., schema: {type: string, maxLength: 256}}
+      responses:
+        <<: *read-one
+        '200':
+          description: They are good no more.
+          content:
+            application/json:
+              schema:
+                title: EndedSessions
+                type: object
+                required: [ended]
+                properties:
+                  ended: {type: integer, description: How many were listed.}
+        '403': {$ref: '#/components/responses/Denied'}
+  /api/v1/sessions/{id}:
+    parameters:
+      - {name: id, in: path, required: true, description: As the list has it., schema: {type: string}}
+    delete:
+      operationId: endSession
+      x-right: administers
+      tags: [session]
+      summary: End one session, or revoke one token
+      responses:
+        <<: *read-one
+        '204': {description: It is good no more.}
   /api/v1/rights:
     get:
       operationId: getRights
@@ -328,6 +385,7 @@ paths:
                 properties:
                   name: {type: string}
                   password: {type: string}
+                  warning: {type: string, description: That the new password is easy to guess.}
         '403': {$ref: '#/components/responses/Denied'}
   /api/v1/service-accounts:
     get:
@@ -507,6 +565,20 @@ components:
         type: {type: string, enum: [Bearer]}
         name: {type: string, description: Who logged in; only with the cookie.}
         expires: {type: string, format: date-time}
+        warning: {type: string, description: That the new password is easy to guess.}
+    Session:
+      type: object
+      required: [id, kind, user, current]
+      properties:
+        id: {type: string}
+        kind: {type: string, enum: [login, provider, token], description: 'With a password, through the identity provider, or of a service account.'}
+        user: {type: string}
+        current: {type: boolean, description: Whether this request has come with it.}
+        name: {type: string, description: Of a token.}
+        created: {type: string, format: date-time}
+        expires: {type: string, format: date-time}
+        last-used: {type: string, format: date-time, description: Left out if no use is known.}
+        address: {type: string, description: Of the last use.}
     AuditEvent:
       type: object
       required: [number, time, user, method, edge, address, action, outcome, what, count, previous, hash]
@@ -551,6 +623,7 @@ components:
           description: What the user may do follows from these.
         disabled: {type: boolean, description: Whether the user is refused.}
         password: {type: string, description: Only where the server has just chosen it.}
+        warning: {type: string, description: That the new password is easy to guess.}
     Rights:
       type: object
       required: [user, target, path, rights]

@@ -5,6 +5,7 @@ import dev.trimtab.cli.account.LoginCommand;
 import dev.trimtab.cli.account.LogoutCommand;
 import dev.trimtab.cli.account.PasswordCommand;
 import dev.trimtab.cli.account.PolicyCommand;
+import dev.trimtab.cli.account.SessionCommands;
 import dev.trimtab.cli.backup.FindBackupCommand;
 import dev.trimtab.cli.common.Failures;
 import dev.trimtab.cli.config.ApplyCommand;
@@ -77,8 +78,9 @@ final class Catalog {
                     .declare(2, "service-accounts", AccountCommands::serviceAccounts)
                     .noun("service-account"),
             Job.PEOPLE.command(3, "password", PasswordCommand::new),
-            Job.PEOPLE.command(4, "policy", PolicyCommand::of),
-            Job.PEOPLE.declare(5, "audit", AuditCommand::declare),
+            Job.PEOPLE.declare(4, "sessions", SessionCommands::sessions).noun("session"),
+            Job.PEOPLE.command(5, "policy", PolicyCommand::of),
+            Job.PEOPLE.declare(6, "audit", AuditCommand::declare),
             Job.OPERATE.declare(1, "backup", BackupCommand::declare),
             Job.OPERATE.declare(4, "keys", KeyCommands::keys).noun("key"),
             TopCommand.hidden(FindBackupCommand.NAME, FindBackupCommand::new),

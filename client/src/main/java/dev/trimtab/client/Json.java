@@ -50,7 +50,12 @@ public final class Json {
         } catch (JsonProcessingException e) {
             var place = e.getLocation();
             String where = place == null ? "" : " at line " + place.getLineNr() + ", column " + place.getColumnNr();
-            throw new WrongInputException("not JSON" + where + ": " + e.getOriginalMessage(), e);
+            String cause = e.getOriginalMessage()
+                    .replaceFirst(
+                            "(?s)^(Unrecognized|Non-standard) token .*",
+                            "a text needs double quotes") // it may be a secret
+                    .replaceAll("(?s) ?\\(?'.{1,2}' \\(code [^)]*\\)\\)?", "");
+            throw new WrongInputException("not JSON" + where + ": " + cause, e);
         }
     }
 

@@ -44,6 +44,10 @@ record JsonTextParser(JsonParser in, DocumentReader bounds) {
             return node;
         } catch (JsonProcessingException e) {
             String reason = e.getOriginalMessage()
+                    .replaceFirst(
+                            "(?s)^(Unrecognized|Non-standard) token .*",
+                            "a text needs double quotes") // it may be a secret
+                    .replaceAll("(?s) ?\\(?'.{1,2}' \\(code [^)]*\\)\\)?", "")
                     .replaceAll("\\[Source: [^;]*; line: (\\d+)[^]]*]", "line $1")
                     .replaceFirst(": enable `.*| \\(not recognized as one since.*", ""); // hints for programmers
             throw new DocumentException(in.currentLocation().getLineNr(), "not JSON: " + reason, e);

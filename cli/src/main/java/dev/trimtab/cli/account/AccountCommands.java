@@ -20,6 +20,7 @@ import dev.trimtab.contract.identity.ServiceAccountListDto;
 import dev.trimtab.contract.identity.UserListDto;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +142,10 @@ public final class AccountCommands {
                                     .orElse("");
                     return Call.of(IdentityApi.SET_PASSWORD, name.get()).body(new NewPasswordDto(given));
                 },
-                user -> passwordLines(user.name(), user.password()));
+                user -> {
+                    Optional.ofNullable(user.warning()).ifPresent(password.terminal()::warn);
+                    return passwordLines(user.name(), user.password());
+                });
     }
 
     /** @param password null unless the server chose it */

@@ -14,6 +14,7 @@ import dev.trimtab.contract.identity.LoginDto;
 import dev.trimtab.contract.identity.PasswordChangeDto;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +54,7 @@ public final class PasswordCommand implements Callable<Integer> {
             LoginDto issued = Call.of(IdentityApi.CHANGE_MY_PASSWORD)
                     .body(new PasswordChangeDto(present, next))
                     .send(api);
+            Optional.ofNullable(issued.warning()).ifPresent(terminal::warn);
             server.session().save(session.with(session.user(), issued));
             output.print(Json.object().put("user", session.user()), () -> List.of("your password is changed"));
             return ExitCode.OK;

@@ -39,6 +39,7 @@ public final class Names {
     public static final Names REQUESTS = new Names(ReviewsApi.LIST_CHANGE_REQUESTS.path(), "changeRequests/id");
     public static final Names SERVICE_ACCOUNTS =
             new Names(IdentityApi.LIST_SERVICE_ACCOUNTS.path(), "serviceAccounts/name");
+    public static final Names SESSIONS = new Names(IdentityApi.LIST_SESSIONS.path(), "sessions/id");
     public static final Names TARGETS = new Names(TargetsApi.LIST_TARGETS.path(), "targets/name");
     public static final Names TOKENS = new Names(IdentityApi.GET_SERVICE_ACCOUNT.path(), "tokens/name");
     public static final Names TRANSACTIONS =

@@ -20,6 +20,7 @@ import dev.trimtab.southbound.UnrestoredTargets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The features of the server. It works without any one of them. */
 public final class FeatureList {
@@ -34,7 +35,13 @@ public final class FeatureList {
             KeysFeature.Local keys) {
         return List.of(
                 p -> new CredentialsFeature(p.kernel(), p.changeSets(), credentials),
-                p -> new KeysFeature(p.kernel(), p.base().audit(), p.base().backups(), p.features()::keys, keys),
+                p -> new KeysFeature(
+                        p.kernel(),
+                        p.base().audit(),
+                        p.base().backups(),
+                        () -> Stream.concat(Stream.of(p.base().identities().signingKey()), p.features().keys().stream())
+                                .toList(),
+                        keys),
                 p -> new ServicesFeature(p.kernel(), p.ownership()),
                 p -> new GitOpsFeature(
                         p.kernel(),

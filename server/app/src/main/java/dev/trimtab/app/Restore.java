@@ -16,8 +16,9 @@ final class Restore {
         try {
             ServerConfig config = settings.get();
             new BackupFile(backup).restore(config.data(), config.dataKey().read(), holds);
-            System.out.println("trimtab: restored into " + config.data().toAbsolutePath()
-                    + "; users have the passwords of the backup");
+            System.out.println(
+                    "trimtab: restored into " + config.data().toAbsolutePath()
+                            + "; users have the passwords of the backup. The first start ends all sessions, and lists the tokens that are good again");
             if (holds) {
                 System.out.println(
                         "trimtab: a backend that differs will get nothing. When the server runs, see \"trimtab drift -l '*'\"");

@@ -17,6 +17,7 @@ import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.connections.CredentialFile;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.feed.ModelReport;
+import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.backup.BackupFile;
 import dev.trimtab.core.runtime.CloseStack;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What only the leader runs, on top of its {@link Standby}: the services that answer requests, and the controllers that act. */
 final class Services implements AutoCloseable {
@@ -73,6 +75,8 @@ final class Services implements AutoCloseable {
             Supplier<SortedMap<String, Optional<NodeKeys>>> keys,
             Instruments instruments,
             Consumer<String> say) {}
+
+    record PasswordSettings(@Nullable String weak) {}
 
     /** Returns when they run. */
     Services(ServerConfig config, Standby standby, Host node) throws IOException {
@@ -154,6 +158,7 @@ final class Services implements AutoCloseable {
         Authorizer authorizer = standby.loading().authorizer();
         var tokenSettings =
                 new Tokens.Settings("trimtab", "trimtab", config.limits().tokenLifetime());
+        var passwords = SystemSection.of(targets, "passwords", PasswordSettings.class);
         Optional<OpenIdConnect> oidc = standby.loading().provider().map(provider -> provider.on(store));
         List<CredentialVerifier> foreign =
                 new ArrayList<>(config.clients().stream().toList());
@@ -178,7 +183,13 @@ final class Services implements AutoCloseable {
                                 standby.checkpoints(),
                                 new AuditBackup(standby.audit(), store.keyring()))),
                 Identities.of(
-                        store, authorizer, Tokens.open(store, tokenSettings, clock), foreign, standby.audit(), clock),
+                        store,
+                        authorizer,
+                        Tokens.open(store, tokenSettings, clock),
+                        foreign,
+                        () -> Optional.ofNullable(passwords.in(targets).weak()).map("refuse"::equals),
+                        standby.audit(),
+                        clock),
                 oidc.map(OpenIdConnect::signIns),
                 credentials(),
                 standby.library(),
@@ -194,6 +205,16 @@ final class Services implements AutoCloseable {
     private void startControllers(Southbound southbound, Host node) throws IOException {
         Consumer<String> say = node.say();
         TransactionService transactions = platform.kernel().transactions();
+        Identities identities = platform.base().identities();
+        identities
+                .signingKey()
+                .endSessionsOfBackup()
+                .ifPresent(tokens -> say.accept("the restore has ended all sessions"
+                        + (tokens.isEmpty()
+                                ? ""
+                                : ". These tokens are good again, also if they were revoked after the backup: "
+                                        + String.join(", ", tokens) + ". 'trimtab sessions --all' lists them")));
+        identities.sessionList().controllers().forEach(this::supervise);
         supervise(PluginFolder.open(
                 config.plugins(),
                 config.data(),

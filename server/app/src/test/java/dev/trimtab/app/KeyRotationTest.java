@@ -7,13 +7,22 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.start.DataKeyFile;
+import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.Table;
 import dev.trimtab.core.log.backup.BackupFile;
+import dev.trimtab.store.raft.RaftConfigStore;
+import dev.trimtab.store.raft.RaftSettings;
 import dev.trimtab.testing.OldCiphertext;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,6 +118,115 @@ class KeyRotationTest {
     }
 
     @Test
+    void restoreEndsAllSessionsAndNamesTheTokensThatItBringsBack() throws Exception {
+        String session;
+        String token;
+        try (var server = new RunningServer(folder.resolve("first"), Map.of())) {
+            session = "Bearer "
+                    + server.send("POST", "/api/v1/login", "")
+                            .body()
+                            .path("token")
+                            .asText();
+            server.send("POST", "/api/v1/service-accounts", "{'name':'ci'}");
+            token = "Bearer "
+                    + server.send("POST", "/api/v1/service-accounts/ci/tokens", "{'name':'nightly'}")
+                            .body()
+                            .path("token")
+                            .asText();
+            JsonNode own = server.sendWith(session, "GET", "/api/v1/sessions", "")
+                    .body()
+                    .at("/sessions/0");
+            assertThat(own.path("current").asBoolean()).isTrue();
+            assertThat(own.path("address").asText()).isEqualTo("127.0.0.1");
+            server.download("/api/v1/backup", folder.resolve("backup.zip"));
+        }
+        Path place = restore(folder.resolve("backup.zip"), folder.resolve("first/data.key"), "restored");
+        List<String> said = new ArrayList<>();
+        Server.start(ServerConfig.parse(RunningServer.settings(place)), said::add)
+                .close();
+        assertThat(said).anyMatch(line -> line.contains("ended all sessions") && line.contains("ci/nightly"));
+
+        try (var server = RunningServer.on(place)) {
+            assertThat(server.sendWith(session, "GET", "/api/v1/me", "").status())
+                    .isEqualTo(401);
+            assertThat(server.sendWith(token, "GET", "/api/v1/me", "").status()).isEqualTo(200);
+            String later = "Bearer "
+                    + server.send("POST", "/api/v1/login", "")
+                            .body()
+                            .path("token")
+                            .asText();
+            server.restart(() -> {});
+            assertThat(server.sendWith(later, "GET", "/api/v1/me", "").status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void oldSigningKeyRaisesAnAlarmAndChangesBySchedule() throws Exception {
+        Path place = folder.resolve("server");
+        try (var server = new RunningServer(place, Map.of())) {
+            String before = id(server.get(KEYS), "signing");
+            server.restart(() -> {
+                try (var store = RaftConfigStore.open(RaftSettings.singleNode(
+                        place.resolve("data"), new DataKeyFile(place.resolve("data.key")).read()))) {
+                    long since = Instant.now().minus(Duration.ofDays(400)).getEpochSecond();
+                    new Table<>(store, "keys/seen/", Codec.BYTES)
+                            .put(
+                                    "signing",
+                                    ("{\"id\":\"" + before + "\",\"since\":" + since + "}")
+                                            .getBytes(StandardCharsets.UTF_8));
+                }
+            });
+            String session = "Bearer "
+                    + server.send("POST", "/api/v1/login", "")
+                            .body()
+                            .path("token")
+                            .asText();
+            assertThat(server.send(
+                                    "PUT",
+                                    SYSTEM + "/alarms/rule/old-keys",
+                                    "{'model':'system','path':'/system/keys/key/age-days','above':365,'severity':'minor','text':'Change this key.'}")
+                            .body()
+                            .toString())
+                    .contains("transaction");
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(server.get("/api/v1/alarms").toString())
+                            .contains("Change this key.", "signing"));
+
+            server.send("PUT", SYSTEM + "/keys/signing-rotation-days", "90");
+            await().atMost(PATIENCE)
+                    .until(() -> !id(server.get(KEYS), "signing").equals(before));
+            assertThat(server.sendWith(session, "GET", "/api/v1/me", "").status())
+                    .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void syntaxErrorQuotesNoSecretAndTheSettingAllowsWeakPasswords() throws Exception {
+        try (var server = new RunningServer(folder.resolve("server"), Map.of())) {
+            for (String secret : List.of("Zq7Zq7", "'Zq7'Zq7'", "'a\\Zq7'", "7Zq7", "-Zq7", "NaNZq7", "'a' Zq7")) {
+                String files = "{'files':{'token':" + secret + "}}";
+                for (RunningServer.Answer answer : List.of(
+                        server.send("PUT", SYSTEM + "/credentials/credential/lab", files),
+                        server.send("POST", "/api/v1/transactions", "{'operations':[{'value':" + files + "}]}"),
+                        server.send("POST", "/api/v1/users", "{'name':'a','password':" + secret + "}"))) {
+                    assertThat(answer.status()).isEqualTo(400);
+                    assertThat(answer.body().path("detail").asText())
+                            .contains("column")
+                            .doesNotContain("Z", "code");
+                }
+            }
+            String weak = "{'name':'ann','password':'password'}";
+            assertThat(server.send("POST", "/api/v1/users", weak).status()).isEqualTo(400);
+            server.send("PUT", SYSTEM + "/passwords", "{'weak':'warn'}");
+            assertThat(server.send("POST", "/api/v1/users", weak)
+                            .body()
+                            .path("warning")
+                            .asText())
+                    .contains("easy to guess");
+        }
+    }
+
+    @Test
     void keyFileChangesAloneAndAnUnrelatedOneIsNotUsed() throws Exception {
         Path place = folder.resolve("server");
         Path earlier;
@@ -178,7 +296,7 @@ class KeyRotationTest {
             assertThat(done.at("/status/keys").findValuesAsText("id"))
                     .hasSameSizeAs(before.path("keys"))
                     .doesNotContainAnyElementsOf(before.findValuesAsText("id"));
-            assertThat(before.path("keys").findValuesAsText("name")).contains("data", "key-file", "sealing");
+            assertThat(before.path("keys").findValuesAsText("name")).contains("data", "key-file", "signing", "sealing");
         }
     }
 }

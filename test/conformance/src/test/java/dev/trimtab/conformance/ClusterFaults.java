@@ -72,12 +72,18 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         start(List.of(node));
     }
 
-    /** Two changes, each with a kill while the nodes rewrite their files. */
+    /** Two changes of the data key and the signing key, each with a kill while the nodes rewrite their files. */
     private void changeKeys(int leader, int other) throws Exception {
         var old = new OldCiphertext().add(faulty.data(leader));
         for (int node : List.of(leader, other)) {
             faulty.untilAnswered(cluster.nodes(), clients -> clients.rest("POST", "/api/v1/keys/data/rotate", "", ""));
+            String token = login(node);
+            faulty.untilAnswered(
+                    cluster.nodes(), clients -> clients.rest("POST", "/api/v1/keys/signing/rotate", "", ""));
             whileKilled(node, () -> {});
+            try (var http = HttpClient.newHttpClient()) {
+                awaitStatus(http, node, "GET", "/api/v1/me", token, 200);
+            }
         }
         await().atMost(SETTLED.multipliedBy(2))
                 .until(() -> faulty.untilAnswered(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.SyntaxErrors;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.v1.InspectRequest;
 import dev.trimtab.proto.v1.InspectResponse;
@@ -56,7 +57,7 @@ final class InspectAnswer {
         try {
             return JSON.readTree(json);
         } catch (JsonProcessingException e) {
-            throw new BackendRefusedException("the configuration is not JSON: " + e.getOriginalMessage());
+            throw new BackendRefusedException("the configuration is not JSON: " + SyntaxErrors.cause(e));
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param groups what the policy goes by
  * @param disabled whether it is refused although its credentials are good
  * @param login how it proves who it is
- * @param generation how often it was enabled again; logins of an earlier generation are void
+ * @param generation how often it was enabled again, or all its sessions were ended; logins of an earlier generation are void
  */
 public record Account(
         String name, String description, Set<String> groups, boolean disabled, Login login, int generation) {
@@ -74,6 +74,10 @@ public record Account(
 
     boolean isAdministrator() {
         return login instanceof Password && !disabled && groups.contains(ADMINISTRATOR);
+    }
+
+    Account inNextGeneration() {
+        return new Account(name, description, groups, disabled, login, generation + 1);
     }
 
     Account with(Login other) {

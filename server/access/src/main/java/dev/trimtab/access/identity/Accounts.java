@@ -30,16 +30,32 @@ final class Accounts {
      */
     private final Table<byte[]> turn;
 
+    private final Table<byte[]> strict;
+
     Accounts(RecordStore store) {
         this.store = store;
         this.byName = new Table<>(store, "accounts/by-name/", new Codec<>(AccountCodec::encode, AccountCodec::decode))
                 .cached(COUNT_MAX);
         this.turn = new Table<>(store, "accounts/turn", Codec.BYTES);
+        this.strict = new Table<>(store, "accounts/strict-passwords", Codec.BYTES);
     }
 
     /** Whether there are any yet. */
     boolean exist() {
         return turn.find(Table.ONLY).isPresent();
+    }
+
+    /** Whether the data folder has refused weak passwords from its first start. */
+    boolean beganStrict() {
+        return strict.find(Table.ONLY).isPresent();
+    }
+
+    /** Makes the only account of a new data folder; false if somebody else did meanwhile. */
+    boolean beginStrict(Account first) {
+        return store.change(List.of(
+                turn.creation(Table.ONLY, new byte[0]),
+                strict.creation(Table.ONLY, new byte[0]),
+                byName.creation(first.name(), first)));
     }
 
     /** Makes the first ones; false if somebody else did meanwhile. */

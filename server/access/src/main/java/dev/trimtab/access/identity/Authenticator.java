@@ -11,6 +11,7 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -21,14 +22,22 @@ public final class Authenticator {
     private final Predicate<String> isUser;
     private final Audit audit;
     private final Leadership leadership;
+    private final BiConsumer<Session, Origin> used;
 
     /**
      * @param verifiers one for each kind of credentials, the cheapest first
      * @param isUser whether there is a user of this name. Other names are not recorded: people type passwords there by mistake
      * @param audit is told who was refused, and who signed in
      * @param leadership confirmed for each request, so that a node that is cut off answers nobody from old data
+     * @param used is told of each request with a session
      */
-    Authenticator(List<CredentialVerifier> verifiers, Predicate<String> isUser, Audit audit, Leadership leadership) {
+    Authenticator(
+            List<CredentialVerifier> verifiers,
+            Predicate<String> isUser,
+            Audit audit,
+            Leadership leadership,
+            BiConsumer<Session, Origin> used) {
+        this.used = used;
         this.leadership = leadership;
         this.verifiers = List.copyOf(verifiers);
         this.isUser = isUser;
@@ -37,7 +46,7 @@ public final class Authenticator {
 
     /** The same without a record. */
     public Authenticator(List<CredentialVerifier> verifiers) {
-        this(verifiers, _ -> false, Audit.NONE, new Leadership() {});
+        this(verifiers, _ -> false, Audit.NONE, new Leadership() {}, (_, _) -> {});
     }
 
     /**
@@ -55,6 +64,7 @@ public final class Authenticator {
         for (CredentialVerifier verifier : verifiers) {
             var identity = verifier.verify(credentials, origin);
             if (identity.isPresent()) {
+                identity.get().session().ifPresent(session -> used.accept(session, origin));
                 return identity.get();
             }
         }

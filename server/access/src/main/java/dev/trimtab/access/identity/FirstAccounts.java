@@ -2,7 +2,6 @@ package dev.trimtab.access.identity;
 
 import dev.trimtab.core.log.ConfigStore;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,6 +28,6 @@ public final class FirstAccounts {
         String password = PasswordHash.randomPassword(random);
         var login = new Account.Password(PasswordHash.of(password, random));
         var admin = new Account("admin", "", Set.of(Account.ADMINISTRATOR), false, login);
-        return accounts.begin(List.of(admin)) ? Optional.of(password) : Optional.empty();
+        return accounts.beginStrict(admin) ? Optional.of(password) : Optional.empty();
     }
 }

@@ -9,4 +9,9 @@ import java.util.Optional;
  *
  * @param expires when the credentials stop being good by themselves; empty for a password
  */
-public record Identity(Principal principal, Optional<Instant> expires) {}
+public record Identity(Principal principal, Optional<Instant> expires, Optional<Session> session) {
+    /** Of credentials that this server cannot end. */
+    public Identity(Principal principal, Optional<Instant> expires) {
+        this(principal, expires, Optional.empty());
+    }
+}

@@ -33,6 +33,7 @@ public final class People {
 
     private final Accounts accounts;
     private final Passwords passwords;
+    private final WeakPasswords weak;
     private final Authorizer authorizer;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
@@ -60,6 +61,14 @@ public final class People {
      */
     public record Changes(Optional<String> description, Optional<Set<String>> groups, Optional<Boolean> disabled) {}
 
+    /** A password that was set, with a warning if it is weak. */
+    public record SetPassword(String text, Optional<String> warning) {
+        @Override
+        public String toString() {
+            return "SetPassword[...]";
+        }
+    }
+
     /** A token for a program. Its text is shown to whoever made it, and not kept. */
     public record IssuedToken(AccessToken token, String text) {
         @Override
@@ -68,7 +77,8 @@ public final class People {
         }
     }
 
-    People(Accounts accounts, Passwords passwords, Authorizer authorizer, InstantSource clock) {
+    People(Accounts accounts, Passwords passwords, WeakPasswords weak, Authorizer authorizer, InstantSource clock) {
+        this.weak = weak;
         this.accounts = accounts;
         this.passwords = passwords;
         this.authorizer = authorizer;
@@ -115,10 +125,18 @@ public final class People {
     }
 
     /** The right to manage accounts includes seeing them. */
-    private void requireAuditor(Principal by) {
+    void requireAuditor(Principal by) {
         if (!may(by, Action.AUDIT) && !may(by, Action.ADMIN)) {
             throw new Failure.Denied(by.subject() + " may not see who may do what").asException();
         }
+    }
+
+    boolean isAdministrator(Principal by) {
+        return may(by, Action.ADMIN);
+    }
+
+    boolean exists(String name) {
+        return accounts.find(name).isPresent();
     }
 
     /** Refuses whoever may not manage accounts. */
@@ -137,13 +155,15 @@ public final class People {
      * Adds a user.
      *
      * @param password empty for a random one
-     * @return the password
+     *
      */
-    public String addUser(Principal by, String name, Optional<String> password, Changes settings) {
+    public SetPassword addUser(Principal by, String name, Optional<String> password, Changes settings) {
         requireAdministrator(by);
         String chosen = password.orElseGet(() -> PasswordHash.randomPassword(random));
-        add(name, settings, new Account.Password(hash(chosen)));
-        return chosen;
+        var login = new Account.Password(hash(chosen));
+        Optional<String> warning = password.flatMap(given -> checked(() -> weak.check(name, given)));
+        add(name, settings, login);
+        return new SetPassword(chosen, warning);
     }
 
     public void addServiceAccount(Principal by, String name, Changes settings) {
@@ -207,22 +227,23 @@ public final class People {
      * Gives a user another password.
      *
      * @param password empty for a random one
-     * @return the password
+     *
      */
-    public String setPassword(Principal by, String name, Optional<String> password) {
+    public SetPassword setPassword(Principal by, String name, Optional<String> password) {
         requireAdministrator(by);
         String chosen = password.orElseGet(() -> PasswordHash.randomPassword(random));
         var login = new Account.Password(hash(chosen));
+        Optional<String> warning = password.flatMap(given -> checked(() -> weak.check(name, given)));
         change(Kind.USER, name, account -> account.with(login));
-        return chosen;
+        return new SetPassword(chosen, warning);
     }
 
     /**
-     * Gives {@code user} another password in place of the present one.
+     * Gives {@code user} another password in place of the present one, and returns a warning if it is weak.
      *
      * @throws FailureException with {@code Denied} when the present one is wrong, {@code Throttled} to a guesser
      */
-    public void setOwnPassword(Principal user, String present, String next) {
+    public Optional<String> setOwnPassword(Principal user, String present, String next) {
         require(accounts.find(user.subject()), Kind.USER, user.subject());
         try {
             passwords.verify(user.subject(), present, user.origin());
@@ -232,7 +253,9 @@ public final class People {
                     : e;
         }
         var login = new Account.Password(hash(next));
+        Optional<String> warning = checked(() -> weak.check(user.subject(), next));
         change(Kind.USER, user.subject(), account -> account.with(login));
+        return warning;
     }
 
     private PasswordHash hash(String password) {

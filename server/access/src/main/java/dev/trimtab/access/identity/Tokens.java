@@ -1,28 +1,23 @@
 package dev.trimtab.access.identity;
 
-import com.google.common.hash.HashFunction;
-import com.google.common.hash.Hashing;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
-import com.nimbusds.jose.JWSVerifier;
 import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.MACVerifier;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
-import dev.trimtab.core.log.Table;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import java.security.SecureRandom;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
@@ -36,22 +31,19 @@ import java.util.function.Predicate;
 public final class Tokens {
     private static final JWSAlgorithm ALGORITHM = JWSAlgorithm.HS256;
     private static final JOSEObjectType TYPE = new JOSEObjectType("trimtab+jwt");
-    /** The record with the key. */
-    static final String KEY = "token-key";
 
-    private static final int KEY_BYTES = 32;
     private static final int TOKEN_CHARACTERS_MAX = 8_192;
     /** The prefix of all our tokens: the encoded header. */
     private static final String BEGINNING = head().toBase64URL() + ".";
 
+    private static final String OTHER_KEY =
+            "this server did not issue it, or has changed its signing key since; log in again";
     private static final String STAMP = "stamp";
     private static final String HORIZON = "horizon";
 
     private final Settings settings;
     private final Clock clock;
-    private final HashFunction keyedHash;
-    private final MACSigner signer;
-    private final JWSVerifier verifier;
+    private final SigningKeys keys;
     private final EndedTokens ended;
     private final VerifiedTokens<Claims> verified = new VerifiedTokens<>();
 
@@ -89,41 +81,34 @@ public final class Tokens {
      * @param id what tells it from all others
      * @param stamp state of the user when the token was issued, see {@link PasswordHash#stamp}
      * @param horizon of the user when the token was issued, see {@link EndedTokens}
+     * @param key id of the one that has signed it
      */
-    record Claims(String id, String subject, String stamp, Instant expires, Instant horizon) {}
+    record Claims(
+            String id, String subject, String stamp, Instant issued, Instant expires, Instant horizon, String key) {}
 
     private static JWSHeader head() {
         return new JWSHeader.Builder(ALGORITHM).type(TYPE).build();
     }
 
-    private Tokens(byte[] key, EndedTokens ended, Settings settings, Clock clock) {
+    private Tokens(SigningKeys keys, EndedTokens ended, Settings settings, Clock clock) {
+        this.keys = keys;
         this.ended = ended;
         this.settings = settings;
         this.clock = clock;
-        this.keyedHash = Hashing.hmacSha256(
-                Hashing.hmacSha256(key).hashUnencodedChars("keyed hash").asBytes());
-
-        try {
-            this.signer = new MACSigner(key);
-            this.verifier = new MACVerifier(key);
-        } catch (JOSEException e) {
-            throw new IllegalStateException("a key of " + key.length + " bytes cannot sign with " + ALGORITHM, e);
-        }
     }
 
     /** With the key that the store has, or a new one. */
     public static Tokens open(ConfigStore store, Settings settings, Clock clock) {
-        byte[] key = new Table<>(store, KEY, Codec.BYTES).getOrCreate(Table.ONLY, () -> {
-            byte[] made = new byte[KEY_BYTES];
-            new SecureRandom().nextBytes(made);
-            return made;
-        });
-        return new Tokens(key, new EndedTokens(store, clock), settings, clock);
+        return new Tokens(new SigningKeys(store, clock), new EndedTokens(store, clock), settings, clock);
     }
 
-    /** A hash under a key that is derived from that of the tokens: the same on every server with this store, and signs no token. */
-    HashFunction keyedHash() {
-        return keyedHash;
+    SigningKeys keys() {
+        return keys;
+    }
+
+    /** From issue to expiry. */
+    Duration lifetime() {
+        return settings.lifetime();
     }
 
     /** A token for a subject that has just been authenticated. */
@@ -142,7 +127,7 @@ public final class Tokens {
                 .build();
         var jwt = new SignedJWT(head(), claims);
         try {
-            jwt.sign(signer);
+            jwt.sign(new MACSigner(keys.present().bytes()));
         } catch (JOSEException e) {
             throw new Failure.Internal(e).asException();
         }
@@ -174,7 +159,11 @@ public final class Tokens {
      * @throws FailureException as {@link #verify}
      */
     void end(String token) {
-        ended.add(verify(token));
+        end(verify(token));
+    }
+
+    void end(Claims claims) {
+        ended.add(claims);
     }
 
     /** Forgets the logouts of users who are gone. */
@@ -183,33 +172,53 @@ public final class Tokens {
     }
 
     private void requireAlive(Claims claims) {
+        whyEnded(claims).ifPresent(reason -> {
+            throw refused(reason);
+        });
+    }
+
+    /** Empty while a token with these claims is good. */
+    Optional<String> whyEnded(Claims claims) {
         if (!clock.instant().isBefore(claims.expires())) {
-            throw refused("it has expired");
+            return Optional.of("it has expired");
         }
-        if (ended.contains(claims)) {
-            throw refused("its user has logged out");
+        if (!keys.accepts(claims.key())) {
+            return Optional.of(OTHER_KEY);
         }
+        return ended.contains(claims)
+                ? Optional.of("its user has logged out, or the session was ended")
+                : Optional.empty();
     }
 
     private Claims parse(String token) {
         try {
             SignedJWT jwt = SignedJWT.parse(token);
             JWSHeader header = jwt.getHeader();
-            if (!ALGORITHM.equals(header.getAlgorithm()) || !TYPE.equals(header.getType()) || !jwt.verify(verifier)) {
+            if (!ALGORITHM.equals(header.getAlgorithm()) || !TYPE.equals(header.getType())) {
                 throw refused("this server did not issue it");
             }
+            String key = signer(jwt);
             JWTClaimsSet claims = jwt.getJWTClaimsSet();
             if (!settings.issuer().equals(claims.getIssuer())
                     || !claims.getAudience().contains(settings.audience())) {
                 throw refused("it is not meant for this server");
             }
-            return claims(claims);
+            return claims(claims, key);
         } catch (ParseException | JOSEException e) {
             throw refused("it is not a signed JWT");
         }
     }
 
-    private static Claims claims(JWTClaimsSet claims) throws ParseException {
+    private String signer(SignedJWT jwt) throws JOSEException {
+        for (SigningKeys.Key key : keys.accepted().toList()) {
+            if (jwt.verify(new MACVerifier(key.bytes()))) {
+                return key.id();
+            }
+        }
+        throw refused(OTHER_KEY);
+    }
+
+    private static Claims claims(JWTClaimsSet claims, String key) throws ParseException {
         String id = claims.getJWTID();
         String subject = claims.getSubject();
         String stamp = claims.getStringClaim(STAMP);
@@ -218,7 +227,9 @@ public final class Tokens {
             throw refused("a claim is missing");
         }
         long horizon = Objects.requireNonNullElse(claims.getLongClaim(HORIZON), 0L);
-        return new Claims(id, subject, stamp, expires.toInstant(), Instant.ofEpochSecond(horizon));
+        Instant issued =
+                Optional.ofNullable(claims.getIssueTime()).map(Date::toInstant).orElse(Instant.EPOCH);
+        return new Claims(id, subject, stamp, issued, expires.toInstant(), Instant.ofEpochSecond(horizon), key);
     }
 
     private static FailureException refused(String reason) {

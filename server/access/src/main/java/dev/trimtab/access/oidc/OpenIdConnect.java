@@ -36,8 +36,9 @@ public record OpenIdConnect(SignIns signIns, List<CredentialVerifier> verifiers)
             var tokens = new ProviderTokens(settings, provider, clock);
             var client = new ProviderClient(settings, provider, http);
             return store -> {
-                var sessions = new ProviderSessions(client, tokens, new SessionRecords(store, clock), clock);
-                var signIns = new SignIns(client, sessions, SignInSeal.of(store, clock), clock);
+                var seal = SignInSeal.of(store, clock);
+                var sessions = new ProviderSessions(client, tokens, new SessionRecords(store, clock), seal, clock);
+                var signIns = new SignIns(client, sessions, seal, clock);
                 return new OpenIdConnect(signIns, List.of(sessions, tokens));
             };
         } catch (IOException | CredentialsException e) {

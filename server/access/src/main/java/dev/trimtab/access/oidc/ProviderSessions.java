@@ -9,9 +9,10 @@ import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
-import dev.trimtab.access.identity.CredentialVerifier;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identity;
+import dev.trimtab.access.identity.Session;
+import dev.trimtab.access.identity.SessionSource;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -23,7 +24,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The ID token says who they are. Whenever it or the access token has expired, the provider is asked for the next ones. So it decides how long a session lasts, and changed groups
  * take effect within minutes. While it cannot be asked, sessions go on for half an hour. Thread-safe.
  */
-final class ProviderSessions implements CredentialVerifier {
+final class ProviderSessions implements SessionSource {
     private static final String BEGINNING = "trimtab-session.";
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(30);
     private static final Duration RETRY = Duration.ofSeconds(10);
@@ -45,12 +48,19 @@ final class ProviderSessions implements CredentialVerifier {
     private final ProviderClient client;
     private final ProviderTokens tokens;
     private final SessionRecords records;
+    private final SignInSeal seal;
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
-    private final Cache<String, Session> sessions =
+    private final Cache<String, Live> sessions =
             Caffeine.newBuilder().maximumSize(SessionRecords.COUNT_MAX).build();
 
-    ProviderSessions(ProviderClient client, ProviderTokens tokens, SessionRecords records, InstantSource clock) {
+    ProviderSessions(
+            ProviderClient client,
+            ProviderTokens tokens,
+            SessionRecords records,
+            SignInSeal seal,
+            InstantSource clock) {
+        this.seal = seal;
         this.records = records;
         this.client = client;
         this.tokens = tokens;
@@ -74,38 +84,38 @@ final class ProviderSessions implements CredentialVerifier {
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);
         String text = BEGINNING + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        var session = new Session(text, idToken, claims.getSubject());
+        String key = SessionRecords.key(text);
+        var session = new Live(key, idToken, claims.getSubject());
         session.take(of);
-        records.add(text, session.saved());
-        sessions.put(text, session);
+        records.add(key, session.saved());
+        sessions.put(key, session);
         return text;
     }
 
     /** Ends a session. Its ID token, if there was one, tells the provider which one to end there. */
     Optional<JWT> end(String text) {
-        Optional<Session> ended = Optional.ofNullable(find(text));
-        remove(text);
+        String key = SessionRecords.key(text);
+        Optional<Live> ended = Optional.ofNullable(find(key));
+        remove(key);
         return ended.map(session -> session.idToken);
     }
 
-    private @Nullable Session find(String text) {
+    private @Nullable Live find(String key) {
         return sessions.asMap()
                 .computeIfAbsent(
-                        text,
-                        _ -> records.find(text)
-                                .map(saved -> restore(text, saved))
-                                .orElse(null));
+                        key,
+                        _ -> records.find(key).map(saved -> restore(key, saved)).orElse(null));
     }
 
-    private void remove(String text) {
-        records.remove(text);
-        sessions.invalidate(text);
+    private void remove(String key) {
+        records.remove(key);
+        sessions.invalidate(key);
     }
 
     /** Null if it is of a kind that today's settings do not accept. */
-    private @Nullable Session restore(String text, SessionRecords.Saved saved) {
+    private @Nullable Live restore(String key, SessionRecords.Saved saved) {
         try {
-            var session = new Session(text, JWTParser.parse(saved.idToken()), saved.subject());
+            var session = new Live(key, JWTParser.parse(saved.idToken()), saved.subject());
             session.restore(saved);
             return session;
         } catch (ParseException | ProviderClient.RefusedException _) {
@@ -118,16 +128,51 @@ final class ProviderSessions implements CredentialVerifier {
         if (!(credentials instanceof Credentials.Bearer(String text)) || !text.startsWith(BEGINNING)) {
             return Optional.empty();
         }
-        Session session = find(text);
+        Live session = find(SessionRecords.key(text));
         if (session == null) {
             throw ended();
         }
         try {
-            return Optional.of(new Identity(session.principal(), Optional.empty()));
+            Principal principal = session.principal();
+            return Optional.of(
+                    new Identity(principal, Optional.empty(), Optional.of(listed(session.key, principal, 0))));
         } catch (ProviderClient.RefusedException _) {
-            remove(text);
+            remove(session.key);
             throw ended();
         }
+    }
+
+    private static Session listed(String key, Principal principal, long created) {
+        return new Session(
+                key.substring(0, Session.ID_CHARS), Session.Kind.PROVIDER, principal.subject(), "", created, 0, "");
+    }
+
+    @Override
+    public Stream<Session> sessions(List<Session> used) {
+        return records.rows("").stream().flatMap(row -> {
+            try {
+                SessionRecords.Saved saved = row.value();
+                Date issued = JWTParser.parse(saved.idToken()).getJWTClaimsSet().getIssueTime();
+                return Stream.of(listed(
+                        row.id(),
+                        tokens.principal(saved.claims()),
+                        issued == null ? 0 : issued.toInstant().getEpochSecond()));
+            } catch (ParseException | ProviderClient.RefusedException _) {
+                return Stream.empty(); // today's settings do not accept it
+            }
+        });
+    }
+
+    @Override
+    public void end(Session session) {
+        records.rows(session.id()).forEach(row -> remove(row.id()));
+    }
+
+    @Override
+    public void endAll() {
+        records.removeAll();
+        sessions.invalidateAll();
+        seal.renew();
     }
 
     private static FailureException ended() {
@@ -135,8 +180,8 @@ final class ProviderSessions implements CredentialVerifier {
     }
 
     /** One person's tokens. */
-    private final class Session {
-        private final String text;
+    private final class Live {
+        private final String key;
         private final JWT idToken;
         private final String subject;
         private @Nullable RefreshToken refresh;
@@ -146,8 +191,8 @@ final class ProviderSessions implements CredentialVerifier {
         private Instant renewal = Instant.MIN;
         private Instant end = Instant.MIN;
 
-        Session(String text, JWT idToken, String subject) {
-            this.text = text;
+        Live(String key, JWT idToken, String subject) {
+            this.key = key;
             this.idToken = idToken;
             this.subject = subject;
         }
@@ -191,7 +236,7 @@ final class ProviderSessions implements CredentialVerifier {
                 throw new ProviderClient.RefusedException("it gave no refresh token");
             }
             take(client.tokens(new RefreshTokenGrant(refresh)));
-            records.update(text, saved());
+            records.update(key, saved());
         }
 
         /**

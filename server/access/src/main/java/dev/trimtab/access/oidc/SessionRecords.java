@@ -52,16 +52,27 @@ final class SessionRecords {
         this.clock = clock;
     }
 
-    private static String key(String text) {
+    static String key(String text) {
         return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
     }
 
-    Optional<Saved> find(String text) {
-        return sessions.get(key(text));
+    Optional<Saved> find(String key) {
+        return sessions.get(key);
+    }
+
+    /** Those whose keys begin with a text. */
+    List<Table.Row<Saved>> rows(String start) {
+        return sessions.rows(start);
+    }
+
+    void removeAll() {
+        while (!sessions.rows().isEmpty()) { // one that is renewed meanwhile stays
+            sessions.removeIf(_ -> true);
+        }
     }
 
     /** Adds a session. Idle ones make room, or else the one that was renewed longest ago. */
-    synchronized void add(String text, Saved session) {
+    synchronized void add(String key, Saved session) {
         List<Table.Row<Saved>> all = sessions.rows();
         long idle = clock.instant().minus(IDLE_MAX).getEpochSecond();
         List<RecordChange> removals = all.stream()
@@ -73,15 +84,15 @@ final class SessionRecords {
         if (!removals.isEmpty()) {
             store.change(removals);
         }
-        sessions.put(key(text), session);
+        sessions.put(key, session);
     }
 
     /** Saves renewed tokens, unless the session has ended meanwhile. */
-    void update(String text, Saved session) {
-        sessions.update(key(text), present -> present.map(_ -> session));
+    void update(String key, Saved session) {
+        sessions.update(key, present -> present.map(_ -> session));
     }
 
-    void remove(String text) {
-        sessions.remove(key(text));
+    void remove(String key) {
+        sessions.remove(key);
     }
 }

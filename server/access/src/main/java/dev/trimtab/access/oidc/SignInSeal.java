@@ -35,22 +35,30 @@ final class SignInSeal {
 
     private static final String KEY = "sign-in-key";
 
-    private final byte[] key;
+    private final Table<byte[]> key;
     private final InstantSource clock;
 
-    private SignInSeal(byte[] key, InstantSource clock) {
+    private SignInSeal(Table<byte[]> key, InstantSource clock) {
         this.key = key;
         this.clock = clock;
     }
 
     /** With the key that the store has, or a new one. */
     static SignInSeal of(RecordStore store, InstantSource clock) {
-        byte[] key = new Table<>(store, KEY, Codec.BYTES).getOrCreate(Table.ONLY, () -> {
-            byte[] made = new byte[METHOD.cekBitLength() / Byte.SIZE];
-            new SecureRandom().nextBytes(made);
-            return made;
-        });
+        var key = new Table<>(store, KEY, Codec.BYTES);
+        key.getOrCreate(Table.ONLY, SignInSeal::randomKey);
         return new SignInSeal(key, clock);
+    }
+
+    private static byte[] randomKey() {
+        byte[] made = new byte[METHOD.cekBitLength() / Byte.SIZE];
+        new SecureRandom().nextBytes(made);
+        return made;
+    }
+
+    /** Changes the key. Sign-ins that have begun cannot be finished. */
+    void renew() {
+        key.put(Table.ONLY, randomKey());
     }
 
     String close(BegunSignIn begun) {
@@ -64,7 +72,7 @@ final class SignInSeal {
                 .build();
         var sealed = new EncryptedJWT(new JWEHeader(JWEAlgorithm.DIR, METHOD), claims);
         try {
-            sealed.encrypt(new DirectEncrypter(key));
+            sealed.encrypt(new DirectEncrypter(key.get(Table.ONLY).orElseThrow()));
         } catch (JOSEException e) {
             throw new Failure.Internal(e).asException();
         }
@@ -75,7 +83,7 @@ final class SignInSeal {
     Optional<BegunSignIn> open(String text) {
         try {
             EncryptedJWT sealed = EncryptedJWT.parse(text);
-            sealed.decrypt(new DirectDecrypter(key));
+            sealed.decrypt(new DirectDecrypter(key.get(Table.ONLY).orElseThrow()));
             JWTClaimsSet claims = sealed.getJWTClaimsSet();
             Instant end = claims.getExpirationTime().toInstant();
             return Optional.of(new BegunSignIn(

@@ -38,6 +38,7 @@ final class KnownUsers {
                 KnownUsers::access,
                 Tokens.open(store, Tokens.Settings.DEFAULT, clock),
                 List.of(),
+                Optional::empty,
                 Audit.NONE,
                 clock);
     }

@@ -40,7 +40,7 @@ class TokensTest {
     }
 
     private byte[] key() {
-        return store.find(Tokens.KEY).orElseThrow().value();
+        return store.find(SigningKeys.RECORD).orElseThrow().value();
     }
 
     /** A token signed with the server's own key, but for one thing as the server would issue it. */
@@ -179,7 +179,13 @@ class TokensTest {
             Tokens.Claims claims = tokens.verify(issued.token());
             assertThat(claims)
                     .isEqualTo(new Tokens.Claims(
-                            claims.id(), "olga", "stamp", clock.instant().plus(Duration.ofHours(12)), Instant.EPOCH));
+                            claims.id(),
+                            "olga",
+                            "stamp",
+                            clock.instant(),
+                            clock.instant().plus(Duration.ofHours(12)),
+                            Instant.EPOCH,
+                            tokens.keys().present().id()));
         }
         assertThat(issued.expires()).isEqualTo(clock.instant().plus(Duration.ofHours(12)));
         assertThat(issued.toString()).doesNotContain(issued.token());

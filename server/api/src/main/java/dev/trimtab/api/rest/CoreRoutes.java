@@ -15,6 +15,7 @@ import dev.trimtab.api.rest.identity.AccountResource;
 import dev.trimtab.api.rest.identity.AuditResource;
 import dev.trimtab.api.rest.identity.ProviderResource;
 import dev.trimtab.api.rest.identity.RightsResource;
+import dev.trimtab.api.rest.identity.SessionListResource;
 import dev.trimtab.api.rest.identity.SessionResource;
 import dev.trimtab.api.rest.inventory.TargetImportResource;
 import dev.trimtab.api.rest.model.ApiPage;
@@ -134,6 +135,10 @@ final class CoreRoutes {
                         .withFeatures(services.features().names())
                         .withRefusedSettings(services.features().refusedSettings()));
         routes.answer(IdentityApi.CHANGE_MY_PASSWORD, session::changePassword);
+        var list = new SessionListResource(services.base().identities().sessionList(), session);
+        routes.answer(IdentityApi.LIST_SESSIONS, list::list);
+        routes.answer(IdentityApi.END_SESSIONS, list::endAll);
+        routes.handle(IdentityApi.END_SESSION, list::end);
     }
 
     private void accounts() {

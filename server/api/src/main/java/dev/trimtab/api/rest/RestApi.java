@@ -58,7 +58,7 @@ public final class RestApi {
         this.actions = new ActionResource(
                 platform.actions(), platform.kernel().reads(), platform.kernel().targets());
         this.pages = new ListPages(new ListService(platform.kernel().reads()));
-        this.fingerprints = new Fingerprints(platform.base().identities().keyedHash());
+        this.fingerprints = new Fingerprints(platform.base().identities().signingKey()::keyedHash);
     }
 
     /** Sets the dialect of the handlers that {@link #nodes} makes from now on. */

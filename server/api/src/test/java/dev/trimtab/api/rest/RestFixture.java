@@ -164,7 +164,13 @@ public final class RestFixture implements AutoCloseable {
         TestAccounts.begin(store, USERS);
 
         identities = Identities.of(
-                store, authorizer, Tokens.open(store, Tokens.Settings.DEFAULT, clock), List.of(), audit, clock);
+                store,
+                authorizer,
+                Tokens.open(store, Tokens.Settings.DEFAULT, clock),
+                List.of(),
+                Optional::empty,
+                audit,
+                clock);
         Features features = parts.keep(new Features(
                 new Infrastructure(
                         store,

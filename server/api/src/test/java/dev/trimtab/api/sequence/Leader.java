@@ -111,6 +111,7 @@ public final class Leader implements AutoCloseable {
                                 authorizer,
                                 Tokens.open(store, Tokens.Settings.DEFAULT, clock),
                                 List.of(),
+                                Optional::empty,
                                 audit,
                                 clock),
                         Optional.empty(),

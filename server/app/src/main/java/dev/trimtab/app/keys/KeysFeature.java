@@ -1,5 +1,6 @@
 package dev.trimtab.app.keys;
 
+import dev.trimtab.access.identity.SigningKey;
 import dev.trimtab.api.feature.Feature;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.contract.keys.KeysApi;
@@ -83,8 +84,10 @@ public final class KeysFeature implements Feature {
     private void followSchedule() {
         known = ages.update();
         Integer days = settings.in(kernel.targets()).signingRotationDays();
-        if (days != null && known.stream().anyMatch(key -> key.name().equals("signing") && key.days() >= days)) {
-            others.get().stream().filter(key -> key.name().equals("signing")).forEach(key -> key.rotate(false));
+        if (days != null && known.stream().anyMatch(key -> key.name().equals(SigningKey.NAME) && key.days() >= days)) {
+            others.get().stream()
+                    .filter(key -> key.name().equals(SigningKey.NAME))
+                    .forEach(key -> key.rotate(false));
             known = ages.update();
         }
     }

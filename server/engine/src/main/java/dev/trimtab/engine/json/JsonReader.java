@@ -1,6 +1,5 @@
 package dev.trimtab.engine.json;
 
-import com.fasterxml.jackson.core.ErrorReportConfiguration;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
@@ -32,9 +31,6 @@ public final class JsonReader {
 
     /** The library bounds what is skipped, one level later: where it can, the reader itself says which node is too deep. */
     private static final JsonFactory JSON = new JsonFactoryBuilder()
-            .errorReportConfiguration(ErrorReportConfiguration.builder()
-                    .maxErrorTokenLength(4) // it may be a secret that lacks its quotes
-                    .build())
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(LEVELS_MAX + 1)
                     .maxStringLength(Integer.MAX_VALUE)
@@ -144,7 +140,7 @@ public final class JsonReader {
                     ? ""
                     : " at line " + e.getLocation().getLineNr() + ", column "
                             + e.getLocation().getColumnNr();
-            throw malformed(at.path(), e.getOriginalMessage() + where);
+            throw malformed(at.path(), SyntaxErrors.cause(e) + where);
         }
     }
 

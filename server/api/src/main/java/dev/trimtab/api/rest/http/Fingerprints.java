@@ -9,6 +9,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.tree.SecretLeaves;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -16,7 +17,7 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  * The first part of an object's entity tag: what is configured there, as far as the reader sees it. A secret that is masked counts with its
  * value, through a hash under a key of the server that includes its place: so the tag changes with it, and confirms no guess.
  */
-public record Fingerprints(HashFunction keyed) {
+public record Fingerprints(Supplier<HashFunction> keyed) {
     /** Empty for an object that is too large. */
     public OptionalLong of(VisibleTarget target, Instance at) {
         NormalizedNode node = at.schema().hasSecrets()
@@ -37,7 +38,8 @@ public record Fingerprints(HashFunction keyed) {
         if (secrets.isEmpty()) {
             return visible;
         }
-        Hasher hash = keyed.newHasher()
+        Hasher hash = keyed.get()
+                .newHasher()
                 .putUnencodedChars(target.view().snapshot().target().value());
         secrets.forEach((path, value) ->
                 hash.putInt(path.length()).putUnencodedChars(path).putLong(value));

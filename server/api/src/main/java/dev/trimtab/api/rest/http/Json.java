@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.SyntaxErrors;
 import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -66,9 +67,9 @@ public final class Json {
         } catch (JsonProcessingException e) {
             JsonLocation place = e.getLocation();
             String where = place == null ? "" : " at line " + place.getLineNr() + ", column " + place.getColumnNr();
-            throw malformed("the body is not JSON" + where + ": " + e.getOriginalMessage());
-        } catch (IOException e) {
-            throw malformed("the body is not JSON in UTF-8: " + e.getMessage());
+            throw malformed("the body is not JSON" + where + ": " + SyntaxErrors.cause(e));
+        } catch (IOException _) {
+            throw malformed("the body is not JSON in UTF-8");
         }
         throw malformed("the body is empty");
     }

@@ -97,11 +97,13 @@ public final class AccountResource {
         checkNew(call, body.name(), body.inheritBindingsOr(false));
         People.Changes changes =
                 changes(call, new AccountChangesDto(body.description(), body.groups(), body.disabled()));
-        String password = people.addUser(call.principal(), body.name(), Optional.ofNullable(body.password()), changes);
+        People.SetPassword password =
+                people.addUser(call.principal(), body.name(), Optional.ofNullable(body.password()), changes);
         restored.forget(body.name());
         UserDto user = asUser(people.require(call.principal(), People.Kind.USER, body.name()));
         call.ctx().header("Location", IdentityApi.GET_USER.url(body.name()));
-        return user.withPassword(body.password() == null ? password : null);
+        return user.withPassword(body.password() == null ? password.text() : null)
+                .withWarning(password.warning().orElse(null));
     }
 
     public ServiceAccountDto addServiceAccount(Call<NewServiceAccountDto> call) {
@@ -117,8 +119,11 @@ public final class AccountResource {
 
     public ChosenPasswordDto setPassword(Call<NewPasswordDto> call) {
         Optional<String> given = Optional.ofNullable(call.body().password());
-        String password = people.setPassword(call.principal(), call.param("name"), given);
-        return new ChosenPasswordDto(call.param("name"), given.isEmpty() ? password : null);
+        People.SetPassword password = people.setPassword(call.principal(), call.param("name"), given);
+        return new ChosenPasswordDto(
+                call.param("name"),
+                given.isEmpty() ? password.text() : null,
+                password.warning().orElse(null));
     }
 
     public AccessTokenDto createToken(Call<NewTokenDto> call) {

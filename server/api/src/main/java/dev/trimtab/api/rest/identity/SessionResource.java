@@ -7,6 +7,7 @@ import dev.trimtab.access.identity.Authenticator;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identities;
 import dev.trimtab.access.identity.People;
+import dev.trimtab.access.identity.Session;
 import dev.trimtab.access.identity.Sessions;
 import dev.trimtab.access.identity.Tokens;
 import dev.trimtab.api.rest.call.Call;
@@ -174,9 +175,18 @@ public final class SessionResource {
      */
     public LoginDto changePassword(Call<PasswordChangeDto> call) {
         PasswordChangeDto body = call.body();
-        people.setOwnPassword(call.principal(), body.current(), body.password());
+        Optional<String> warning = people.setOwnPassword(call.principal(), body.current(), body.password());
         boolean cookie = call.ctx().header("Authorization") == null;
-        return issueToken(call.ctx(), new Credentials.Basic(call.principal().subject(), body.password()), cookie);
+        return issueToken(call.ctx(), new Credentials.Basic(call.principal().subject(), body.password()), cookie)
+                .withWarning(warning.orElse(null));
+    }
+
+    /** Id of the session with which a request has come; empty for a password or a certificate. */
+    public Optional<String> sessionOf(Call<?> call) {
+        return authenticator
+                .identify(credentials(call.ctx()), origin(call.ctx()))
+                .session()
+                .map(Session::id);
     }
 
     /** {@code GET /api/v1/me}: who the sender is, and until when it is known. */

@@ -78,6 +78,7 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
     private RolloutDto start(Call<?> call, Supplier<Order> ordering) {
         String request = api.fingerprints()
                 .keyed()
+                .get()
                 .hashString(call.query().text("policy", "") + " " + call.ctx().body(), StandardCharsets.UTF_8)
                 .toString();
         return started(call, rollouts.start(call.principal(), key(call), request, ordering));
