@@ -2,6 +2,7 @@ package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.oidc.TestProvider;
 import dev.trimtab.app.RunningServer.Answer;
 import io.grpc.Status.Code;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,35 @@ class ProviderTokenTest {
 
     private static Answer beginOnAnotherDevice() {
         return server.sendWith("", "POST", "/api/v1/oidc/device", "");
+    }
+
+    @Test
+    void sessionsThroughTheProviderAreListedAndEnded() {
+        provider.answerRequestsForTokensWith(
+                200,
+                "{'access_token': 'opaque', 'token_type': 'Bearer', 'id_token': '" + provider.idToken(claims -> claims)
+                        + "'}");
+        List<String> sessions = Stream.generate(
+                        () -> server.sendWith("", "POST", "/api/v1/oidc/token", "{'request': 'long'}")
+                                .body()
+                                .path("token")
+                                .asText())
+                .limit(2)
+                .toList();
+        JsonNode own = server.sendWith("Bearer " + sessions.getFirst(), "GET", "/api/v1/sessions", "")
+                .body();
+        assertThat(own.findValuesAsText("kind")).containsExactly("provider", "provider");
+        assertThat(own.at("/sessions/0/current").asBoolean()).isTrue();
+
+        server.sendWith(
+                "Bearer " + sessions.getLast(),
+                "DELETE",
+                "/api/v1/sessions/" + own.at("/sessions/0/id").asText(),
+                "");
+        assertThat(sessions.stream().map(ProviderTokenTest::rest)).containsExactly(401, 200);
+
+        server.send("POST", "/api/v1/keys/signing/rotate?at-once=true", "");
+        assertThat(rest(sessions.getLast())).isEqualTo(401);
     }
 
     @Test

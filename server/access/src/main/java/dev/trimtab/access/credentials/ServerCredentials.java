@@ -12,11 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** The credentials of a server: its folders, and those in the store. A folder wins, and the files of the two are never mixed. Thread-safe. */
 public final class ServerCredentials implements CredentialSource {

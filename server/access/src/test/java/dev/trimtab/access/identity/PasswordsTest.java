@@ -92,11 +92,11 @@ class PasswordsTest {
     @Test
     void nameAndPasswordAreNotMixedUp() {
         users.add("ab");
-        users.setPassword("ab", "c:12345678");
-        users.verify("ab", "c:12345678");
+        users.setPassword("ab", "c:q7#Lw0zR");
+        users.verify("ab", "c:q7#Lw0zR");
 
-        failure(Failure.Unauthenticated.class, () -> users.verify("ab:c", "12345678"));
-        failure(Failure.Unauthenticated.class, () -> users.verify("abc", ":12345678"));
+        failure(Failure.Unauthenticated.class, () -> users.verify("ab:c", "q7#Lw0zR"));
+        failure(Failure.Unauthenticated.class, () -> users.verify("abc", ":q7#Lw0zR"));
     }
 
     @Test

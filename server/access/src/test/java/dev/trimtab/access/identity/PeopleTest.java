@@ -209,10 +209,10 @@ class PeopleTest {
 
         failure(Failure.Malformed.class, () -> users.setPassword("olga", "x".repeat(7)));
         failure(Failure.Malformed.class, () -> users.setPassword("olga", "x".repeat(257)));
-        users.setPassword("olga", "x".repeat(8));
-        users.setPassword("olga", "x".repeat(256));
+        users.setPassword("olga", "q7#Lw0zR");
+        users.setPassword("olga", "q7#Lw0zR".repeat(32));
 
-        assertThat(users.verify("olga", "x".repeat(256)).subject()).isEqualTo("olga");
+        assertThat(users.verify("olga", "q7#Lw0zR".repeat(32)).subject()).isEqualTo("olga");
         failure(Failure.Unauthenticated.class, () -> users.verify("olga", "x".repeat(257)));
     }
 

@@ -84,7 +84,7 @@ final class AtomixLog implements ReplicatedLog {
             CompletableFuture.anyOf(started, replica.view().failure())
                     .get(settings.startTimeout().toNanos(), TimeUnit.NANOSECONDS);
             proposer.openSession(deadline); // its entry comes after all others, so they are applied when it opens
-replica.begin(origin); // a log without operations has not done that
+            replica.begin(origin); // a log without operations has not done that
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartException("the start was interrupted", e);

@@ -32,7 +32,7 @@ final class Replica {
     private StagedBatches staged = new StagedBatches();
 
     private volatile long lastOfOlderKey;
-private volatile boolean hasState;
+    private volatile boolean hasState;
 
     private Replica(TransactionFiles transactions, Keyring keyring) {
         this.keyring = keyring;
@@ -85,11 +85,11 @@ private volatile boolean hasState;
     }
 
     /** Begins with the state before the first entry of the log, unless it has a state already. */
-synchronized void begin(Origin origin) throws IOException {
-if (!hasState) {
-continueFrom(0, origin.read(transactions::append));
-}
-}
+    synchronized void begin(Origin origin) throws IOException {
+        if (!hasState) {
+            continueFrom(0, origin.read(transactions::append));
+        }
+    }
 
     /**
      * Applies the entry at {@code index}.
@@ -202,7 +202,7 @@ continueFrom(0, origin.read(transactions::append));
         transactions.goOnAfter(state.lastIndex(), state.jumps().transactions());
         transactions.relyOnLast(index);
         view.replace(index, state);
-hasState = true;
+        hasState = true;
     }
 
     void close() {

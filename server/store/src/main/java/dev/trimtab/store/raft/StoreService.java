@@ -34,8 +34,6 @@ final class StoreService implements PrimitiveService {
     private final Origin origin;
     private final JournalFlush flush;
 
-    
-
     StoreService(PrimitiveType<?, ?, ?> type, Replica replica, Origin origin, JournalFlush flush) {
         this.serializer = Serializer.using(type.namespace());
         this.replica = replica;
@@ -43,8 +41,6 @@ final class StoreService implements PrimitiveService {
         this.origin = origin;
         this.flush = flush;
     }
-
-
 
     @Override
     public byte[] apply(Commit<byte[]> commit) {
@@ -106,7 +102,7 @@ final class StoreService implements PrimitiveService {
     public void restore(BackupInput input) {
         try (var in = new DataInputStream(replica.keyring().decrypting(SNAPSHOT, SnapshotFrames.input(input)))) {
             replica.readFrom(in);
-            
+
         } catch (IOException | RuntimeException e) {
             var damaged = new IllegalStateException("the snapshot is damaged: " + e.getMessage(), e);
             view.fail(damaged);
