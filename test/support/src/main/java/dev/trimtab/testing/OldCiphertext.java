@@ -9,7 +9,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -40,7 +39,8 @@ public final class OldCiphertext {
         forEachFile(data, (_, bytes) -> {
             for (int at = 0; at + BLOCK_BYTES <= bytes.limit(); at += BLOCK_BYTES) {
                 if (bytes.getLong(at) != 0) {
-                    byte[] block = Arrays.copyOfRange(bytes.array(), at, at + BLOCK_BYTES);
+                    byte[] block = new byte[BLOCK_BYTES];
+                    bytes.get(at, block);
                     if (looksRandom(block)) {
                         blocks.put(bytes.getLong(at), block);
                     }
@@ -70,8 +70,7 @@ public final class OldCiphertext {
                 long start = bytes.getLong(at);
                 byte[] block = start == 0 ? null : blocks.get(start);
                 if ((start != 0 && ids.contains(start))
-                        || (block != null
-                                && Arrays.equals(block, 0, BLOCK_BYTES, bytes.array(), at, at + BLOCK_BYTES))) {
+                        || (block != null && bytes.slice(at, BLOCK_BYTES).equals(ByteBuffer.wrap(block)))) {
                     found.add(folder.relativize(file).toString());
                     return;
                 }

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +53,8 @@ public final class ServerCredentials implements CredentialSource {
     }
 
     /** The names of all, stored or in a folder. */
-    public SortedSet<String> names() throws IOException {
-        SortedSet<String> names =
-                new TreeSet<>(CredentialList.committed(targets).names());
+    public Set<String> names() throws IOException {
+        Set<String> names = new TreeSet<>(CredentialList.committed(targets).names());
         try (Stream<Path> all = Files.isDirectory(folders) ? Files.list(folders) : Stream.empty()) {
             all.filter(Files::isDirectory)
                     .map(folder -> folder.getFileName().toString())

@@ -14,7 +14,7 @@ public interface KeyWrapper {
 
     byte[] wrap(byte[] plain);
 
-    /** @param id one of {@link #ids} */
+    /** Opens what one of its {@link #ids} has wrapped. */
     byte[] unwrap(String id, byte[] wrapped) throws IOException;
 
     /** One of its keys itself: before format 6 that encrypted the data. */
