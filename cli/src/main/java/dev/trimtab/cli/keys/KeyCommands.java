@@ -1,7 +1,6 @@
 package dev.trimtab.cli.keys;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.common.OutputOptions;
@@ -64,12 +63,11 @@ public final class KeyCommands {
                 return ExitCode.OK;
             }
             output.printOneOfMany(answer, rotation::done);
-            follow(api, output);
-            return ExitCode.OK;
+            return follow(api, output);
         });
     }
 
-    private static void follow(ApiClient api, OutputOptions output) {
+    private static int follow(ApiClient api, OutputOptions output) {
         String shown = "";
         while (true) {
             JsonNode json = Call.of(KeysApi.LIST_KEYS).json(api);
@@ -81,14 +79,19 @@ public final class KeyCommands {
                                         Stream.of("no node has an earlier data key any more"),
                                         KeyText.backups(status).stream())
                                 .toList());
-                return;
+                return ExitCode.OK;
             }
             String line = KeyText.progress(status);
             if (!line.equals(shown)) {
                 output.printOneOfMany(json, () -> List.of(line));
                 shown = line;
             }
-            Uninterruptibles.sleepUninterruptibly(POLL);
+            try {
+                Thread.sleep(POLL);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                return ExitCode.NO_VERDICT;
+            }
         }
     }
 }
