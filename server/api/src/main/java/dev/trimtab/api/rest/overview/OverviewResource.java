@@ -11,15 +11,19 @@ import dev.trimtab.contract.fleet.TargetFiguresDto;
 import dev.trimtab.contract.fleet.TargetKindDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.RulePattern;
+import dev.trimtab.core.read.LeafValues;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.queries.list.RowQuestion;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -35,13 +39,14 @@ public record OverviewResource(ReadService reads, Hints hints) {
         List<VisibleTarget> targets = only == null
                 ? reads.all(principal, Action.READ)
                 : List.of(reads.read(principal, Action.READ, ModelRequest.target(only)));
-        Map<String, Map<String, String>> entries = entries(principal);
+        Optional<VisibleTarget> system = reads.find(principal, Action.READ, TargetId.SYSTEM);
+        Map<String, String> syncs = syncs(system, only == null ? PathElement.ANY : only);
         return new OverviewDto(targets.stream()
                 .filter(target -> !target.view().snapshot().target().equals(TargetId.SYSTEM))
                 .collect(Collectors.groupingBy(VisibleTarget::model))
                 .values()
                 .stream()
-                .map(same -> kind(same, entries))
+                .map(same -> kind(same, syncs, system))
                 .sorted(Comparator.comparing(
                                 (TargetKindDto kind) -> kind.figures().isEmpty())
                         .thenComparing(TargetKindDto::model)
@@ -49,18 +54,29 @@ public record OverviewResource(ReadService reads, Hints hints) {
                 .toList());
     }
 
-    /** What the target {@code system} shows this reader of each target, by its name. */
-    private Map<String, Map<String, String>> entries(Principal principal) {
-        var question =
-                new RowQuestion("/system/targets/target", "", "name,description,state/sync,state/partly-in-effect");
-        return reads.find(principal, Action.READ, TargetId.SYSTEM).stream()
-                .flatMap(system -> question.ask(system).rows().stream())
-                .map(RowQuestion.Row::values)
-                .collect(Collectors.toMap(values -> values.getOrDefault("name", ""), values -> values));
+    /** The {@code sync} of the API for each target whose state the reader sees. */
+    private static Map<String, String> syncs(Optional<VisibleTarget> system, String target) {
+        Map<String, String> syncs = leaf(system, target, "state/sync");
+        leaf(system, target, "state/partly-in-effect").forEach((name, isPartly) -> {
+            if (isPartly.equals("true")) {
+                syncs.replace(name, "in-sync", "partly-in-effect");
+            }
+        });
+        return syncs;
+    }
+
+    /** A leaf of the entry of a target, or of all, by their names. */
+    private static Map<String, String> leaf(Optional<VisibleTarget> system, String target, String leaf) {
+        var pattern = RulePattern.parse("/system/targets/target[name=" + target + "]/" + leaf);
+        Map<String, String> values = new HashMap<>();
+        system.ifPresent(seen -> LeafValues.of(pattern, seen)
+                .forEach(found ->
+                        values.put(found.path().elements().get(2).keys().getOrDefault("name", ""), found.text())));
+        return values;
     }
 
     /** @param targets of one model, by name */
-    private TargetKindDto kind(List<VisibleTarget> targets, Map<String, Map<String, String>> entries) {
+    private TargetKindDto kind(List<VisibleTarget> targets, Map<String, String> syncs, Optional<VisibleTarget> system) {
         LoadedModel model = targets.getFirst().model();
         Map<String, ObjectNode> ofModel = hints.of(model);
         JsonNode root = ofModel.getOrDefault("/", Json.object());
@@ -72,20 +88,19 @@ public record OverviewResource(ReadService reads, Hints hints) {
         Map<String, Integer> sync = new TreeMap<>();
         for (VisibleTarget target : targets) {
             String name = target.view().snapshot().target().value();
-            Map<String, String> entry = entries.getOrDefault(name, Map.of());
+            String state = syncs.getOrDefault(name, "unknown");
             all.add(new TargetFiguresDto(
-                            name,
-                            sync(entry),
-                            counters.stream()
-                                    .map(counter -> counter.count(target))
-                                    .toList())
-                    .withDescription(entry.get("description")));
-            sync.merge(sync(entry), 1, Integer::sum);
+                    name,
+                    state,
+                    counters.stream().map(counter -> counter.count(target)).toList()));
+            sync.merge(state, 1, Integer::sum);
         }
         List<TargetFiguresDto> shown = all.stream()
                 .sorted(Comparator.comparing(target -> QUIET.contains(target.sync())))
                 .limit(SHOWN_MAX)
                 .sorted(Comparator.comparing(TargetFiguresDto::name))
+                .map(target -> target.withDescription(
+                        leaf(system, target.name(), "description").get(target.name())))
                 .toList();
         return new TargetKindDto(
                         model.id().name(),
@@ -94,10 +109,5 @@ public record OverviewResource(ReadService reads, Hints hints) {
                         counters.stream().map(FigureCounter::total).toList(),
                         shown)
                 .withName(root.path("plural").textValue());
-    }
-
-    private static String sync(Map<String, String> entry) {
-        String sync = entry.getOrDefault("state/sync", "unknown");
-        return sync.equals("in-sync") && "true".equals(entry.get("state/partly-in-effect")) ? "partly-in-effect" : sync;
     }
 }
