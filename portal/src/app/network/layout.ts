@@ -24,12 +24,13 @@ export interface Layout {
 export function arrange(boxes: { id: string; frame?: string; isSmall: boolean; kind: string }[], lines: Line[]): Layout {
   const graph = new Graph({ compound: true });
   const hasFrames = boxes.some(({ frame }) => frame);
+  const inOrder = <T>(all: T[]) => (hasFrames ? all : all.toReversed()); // so that the first is at the top
   graph.setGraph({ rankdir: 'LR', nodesep: 10, edgesep: hasFrames ? 6 : 2, ranksep: 56, marginx: 4, marginy: hasFrames ? 22 : 4 });
-  for (const { id, frame, isSmall } of boxes.toReversed()) {
+  for (const { id, frame, isSmall } of inOrder(boxes)) {
     graph.setNode(id, { ...(isSmall ? SMALL_BOX : BOX) });
     if (frame) graph.setNode(frame, {}).setParent(id, frame);
   }
-  lines.toReversed().forEach(({ from, to }) => graph.setEdge(from, to, {}));
+  inOrder(lines).forEach(({ from, to }) => graph.setEdge(from, to, {}));
   // A box without a line stands in the column of its kind.
   const kinds = new Map(boxes.map(({ id, kind }) => [id, kind]));
   for (const { id, kind } of boxes.filter(({ id }) => !graph.nodeEdges(id)?.length)) {

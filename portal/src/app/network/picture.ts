@@ -38,14 +38,12 @@ export class Picture {
   private readonly plan = computed(
     () => {
       const all = [...this.all().values()];
-      const boxes = all
-        .filter(isBox)
-        .map(({ id, frame, health, detail }) => ({
-          id,
-          kind: detail,
-          frame: this.all().has(frame ?? '') ? frame : undefined,
-          isSmall: !health,
-        }));
+      const boxes = all.filter(isBox).map(({ id, frame, health, detail }) => ({
+        id,
+        kind: detail,
+        frame: this.all().has(frame ?? '') ? frame : undefined,
+        isSmall: !health,
+      }));
       return { boxes, lines: linesOf(all) };
     },
     { equal: (one, other) => JSON.stringify(one) === JSON.stringify(other) }, // a new health moves nothing

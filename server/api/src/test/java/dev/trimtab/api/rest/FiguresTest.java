@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The figures of the first page, and the search for a reported address. */
-final class OverviewTest {
+final class FiguresTest {
     private static RestFixture rest;
 
     @BeforeAll
@@ -25,12 +25,15 @@ final class OverviewTest {
         IntStream.rangeClosed(1, 9)
                 .forEach(number -> rest.post(
                         "/api/v1/targets", "{'name': 'b" + number + "', 'model': 'aether', 'version': '2.1.0'}"));
-        rest.post("/api/v1/targets", "{'name': 'umbrella', 'model': 'aether', 'version': '2.1.0'}");
+        rest.post(
+                "/api/v1/targets",
+                "{'name': 'umbrella', 'description': 'In Rome', 'model': 'aether', 'version': '2.1.0'}");
         device("acme", "berlin", "a", "{'connected': 'Yes', 'ip-address': '172.21.0.11'}");
         device("acme", "berlin", "b", "{'ip-address': '172.21.0.12'}");
         device("acme", "lyon", "c", "{'connected': 'No', 'ip-address': '172.21.0.13'}");
         device("umbrella", "rome", "d", "{'connected': 'Yes', 'ip-address': '172.21.0.14'}");
         report("system", "/system/targets/target[name=umbrella]/state", "{'sync': 'refused'}");
+        report("system", "/system/targets/target[name=acme]/state", "{'sync': 'in-sync', 'partly-in-effect': true}");
         IntStream.rangeClosed(1, 9)
                 .forEach(number ->
                         report("system", "/system/targets/target[name=b" + number + "]/state", "{'sync': 'none'}"));
@@ -94,6 +97,8 @@ final class OverviewTest {
 
         assertThat(kind.path("count").asInt()).isEqualTo(11);
         assertThat(kind.at("/sync/refused").asInt()).isEqualTo(1);
+        assertThat(kind.at("/sync/partly-in-effect").asInt()).isEqualTo(1);
+        assertThat(kind.findValuesAsText("description")).containsExactly("In Rome");
         assertThat(kind.path("targets").findValuesAsText("name")).hasSize(8).contains("umbrella");
     }
 
