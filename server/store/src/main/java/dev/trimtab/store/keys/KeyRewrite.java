@@ -9,7 +9,6 @@ import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.store.keys.NodeKeys.Stage;
 import dev.trimtab.store.raft.Reencryption;
-import io.javalin.http.Context;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
