@@ -129,7 +129,7 @@ class ClusterStoreTest implements ConfigStoreContract {
         RaftMember member = requireNonNull(running).member();
         var commit = new StoreOperation.Commit(
                 StoreOperation.encodeBatch(List.of(ConfigStoreContract.append(LEAF_1, 0, "late"))));
-        byte[] operation = ((RaftConfigStore) store()).keyring().encrypt("log", commit.encode());
+        byte[] operation = store().keyring().encrypt("log", commit.encode());
 
         member.submit(new ClusterEntry(1, member.term() - 1, operation).encode())
                 .get();
