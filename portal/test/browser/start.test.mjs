@@ -126,7 +126,7 @@ describe('the first page', () => {
     await Promise.all([clusters.stop(), device.stop()]);
 
     const causes = [
-      `${gateway.host}.* of mill is unavailable`,
+      `sd-core system at http://${gateway.host}.* of mill is unavailable`,
       'The fleet manager simulated of shops is unavailable',
       'of gate cannot be reached',
     ];

@@ -318,7 +318,7 @@ public final class BackendAlarms implements AlarmSource {
             return targets.settings(target)
                     .map(settings -> settings.backends().get(name))
                     .map(ConnectionSettings::adapter)
-                    .map(adapter -> "The " + adapter + " system at " + system)
+                    .map(adapter -> "The " + adapter.name() + " system at " + system)
                     .orElse(system);
         }
 
