@@ -170,7 +170,8 @@ final class BackendController implements Controller {
 
     /** False if it is known to drive a device. Does not block. */
     boolean mayBeAdapter() {
-        return connection.netconf() == null && mayOffer(Backend.Features::hasPreview);
+        Previewer running = previewer;
+        return mayOffer(_ -> running != null && running.backend().mayForecast());
     }
 
     private boolean mayOffer(Predicate<Backend.Features> feature) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.app.ServerStart;
+import dev.trimtab.app.start.DataKeyFile;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.fixtures.demo.Clients;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,6 +156,14 @@ class StoredDataTest {
         try (CurrentServer server = source.open(release, folder)) {
             Path data = folder.resolve(source == Source.MEMBER ? "member/data" : "data");
             var old = new OldCiphertext().add(data);
+            new DataKeyFile(folder.resolve("data.key")).writeSuccessor(folder.resolve("next.key"), _ -> {});
+            String first = server.get("/api/v1/keys").at("/nodes/0/key-file").asText();
+            Files.move(folder.resolve("next.key"), folder.resolve("data.key"), StandardCopyOption.REPLACE_EXISTING);
+            await().atMost(TIMEOUT)
+                    .until(() -> !server.get("/api/v1/keys")
+                            .at("/nodes/0/key-file")
+                            .asText()
+                            .equals(first));
             await().atMost(TIMEOUT)
                     .until(() -> server.clients()
                                     .rest("POST", "/api/v1/keys/data/rotate", "", "")

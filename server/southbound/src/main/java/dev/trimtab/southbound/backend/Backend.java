@@ -210,6 +210,11 @@ public interface Backend extends AutoCloseable {
         public static final Forecast NONE = new Forecast(List.of(), List.of());
     }
 
+    /** Whether it has announced itself as an adapter, which may have a {@link #forecast}. */
+    default boolean mayForecast() {
+        return false;
+    }
+
     /** The forecast of a change; otherwise as {@link #effects}. */
     default Optional<Forecast> forecast(String base, BackendChange toBefore, BackendChange change, boolean isUndo)
             throws BackendRefusedException, BackendUnavailableException {

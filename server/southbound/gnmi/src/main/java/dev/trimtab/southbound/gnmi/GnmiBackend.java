@@ -378,6 +378,11 @@ final class GnmiBackend implements Backend {
     }
 
     @Override
+    public boolean mayForecast() {
+        return features().hasPreview();
+    }
+
+    @Override
     public Optional<Forecast> forecast(String base, BackendChange toBefore, BackendChange change, boolean isUndo)
             throws BackendRefusedException, BackendUnavailableException {
         return new GnmiEffects(connection).forecast(question(base, toBefore, change, isUndo));
