@@ -39,9 +39,9 @@ paths:
       x-right: administers
       tags: [backup]
       summary: Change all keys, and list the secrets that a thief knows
-      description: For administrators. It ends every session. It is refused until all nodes have a new key file.
+      description: For administrators. It ends every session. It is refused until all nodes have the new key file.
       parameters:
-        - {name: keep-key-file, in: query, description: The key file is from after the theft and has been used for a data key already., schema: {type: boolean, default: false}}
+        - {name: new-key, in: query, required: true, description: The id of the key file's key that was made after the theft., schema: {type: string, maxLength: 64}}
       responses: *rotated
 components:
   schemas:

@@ -46,6 +46,7 @@ class GrammarTest {
             "--revision",
             "--tls-name",
             "--version",
+            "keys after-theft NEW-KEY",
             "login --user",
             "service-accounts add NAME",
             "service-accounts token NAME",

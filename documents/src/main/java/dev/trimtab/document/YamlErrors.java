@@ -31,7 +31,13 @@ final class YamlErrors {
         String context = Objects.requireNonNullElse(marked.getContext(), "");
         // The library notices a missing colon only in the line after it.
         int at = context.contains("simple key") ? begun : mark.getLine() + 1;
-        return new DocumentException(at, "not YAML: " + cause(marked.getProblem(), context, begun, line, mark), e);
+        return new DocumentException(
+                at, "not YAML: " + cause(withoutText(marked.getProblem()), context, begun, line, mark), e);
+    }
+
+    /** What the scanner has found may be a part of a secret. */
+    private static String withoutText(String problem) {
+        return problem.replaceFirst("(?s), but found.*|(?<=unknown escape character).*", "");
     }
 
     private static String cause(String problem, String context, int begun, String line, Mark mark) {

@@ -2,6 +2,7 @@ package dev.trimtab.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -78,6 +79,21 @@ class DocumentReaderTest {
             """)
     void wrongTextIsRefusedWithLineAndCause(String row, int line, String reason) {
         assertRefused(() -> READER.one(text(row)), line, reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a: \"x\\UZq7Zq7Zq7\"",
+                "a: \"x\\Zq7\"",
+                "a: |Zq7",
+                "a: *Zq7",
+                "a: !Zq7 x",
+                "{\"a\": 1 Zq7}",
+                "{\"a\": \"x\\Zq7\"}"
+            })
+    void syntaxErrorQuotesNothingThatMayBeASecret(String text) {
+        assertThatThrownBy(() -> READER.one(text)).message().doesNotContain("Z");
     }
 
     @Test

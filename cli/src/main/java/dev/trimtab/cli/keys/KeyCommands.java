@@ -34,11 +34,9 @@ public final class KeyCommands {
         Declaration theft = keys.verb(
                 "after-theft",
                 "Changes all keys, ends every session, and lists the secrets that a thief knows.\nAll nodes need a new key file first; see docs/how-to/change-the-keys.md.");
-        var keepsFile = theft.flag(
-                "--keep-key-file", "the key file is from after the theft, and has been used for a data key already");
-        theft.prints(
-                _ -> Call.of(KeysApi.ROTATE_KEYS_AFTER_THEFT).query("keep-key-file", keepsFile.get()),
-                KeyText::afterTheft);
+        var newKey = theft.argument(
+                "NEW-KEY", "the id that 'keys new-file' or 'cluster issue --new-key' has printed after the theft");
+        theft.prints(_ -> Call.of(KeysApi.ROTATE_KEYS_AFTER_THEFT).query("new-key", newKey.get()), KeyText::afterTheft);
     }
 
     private static void rotate(Declaration rotate) {

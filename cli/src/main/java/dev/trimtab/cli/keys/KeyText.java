@@ -80,7 +80,7 @@ final class KeyText {
         lines.addAll(List.of("", "The thief has these. Change each at its system, and then here:"));
         rotation.exposed().forEach(one -> lines.add("  " + one));
         lines.addAll(List.of(
-                "  the passwords of local users, whose hashes allow guessing",
+                "  the password of each user in 'trimtab users', since its hash allows guessing",
                 "  what the node's settings name: the key of its TLS certificate, and the secret of the identity provider's client",
                 "  secrets that only the history or Git still has"));
         lines.addAll(backups(rotation.status()));

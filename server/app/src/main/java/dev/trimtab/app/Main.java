@@ -56,7 +56,9 @@ public final class Main {
 
     private static void newKeyFile(Path file, Supplier<ServerConfig> config) {
         try {
-            config.get().dataKey().writeSuccessor(file, Main::say);
+            ServerConfig settings = config.get();
+            settings.dataKey().requireOpens(settings.data());
+            settings.dataKey().writeSuccessor(file, Main::say);
         } catch (StartException e) {
             end(FAILED, String.valueOf(e.getMessage()));
         }

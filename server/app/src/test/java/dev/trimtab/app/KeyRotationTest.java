@@ -266,6 +266,8 @@ class KeyRotationTest {
         byte[] keyring = Files.readAllBytes(place.resolve("data/keyring"));
         assertThatThrownBy(() -> RunningServer.on(place)).hasMessageContaining("is encrypted with another key");
         assertThat(place.resolve("data/keyring")).hasBinaryContent(keyring);
+        assertThatThrownBy(() -> new DataKeyFile(earlier).requireOpens(place.resolve("data")))
+                .hasMessageContaining("does not open");
         assertThatThrownBy(() -> new DataKeyFile(earlier).writeSuccessor(earlier, _ -> {}))
                 .hasMessageContaining("exists already");
     }
@@ -277,8 +279,10 @@ class KeyRotationTest {
             server.send("PUT", SYSTEM + "/credentials/credential/lab", "{'files':{'token':'hunter2'}}");
             server.get("/api/v1/sealing-key");
             JsonNode before = server.get(KEYS);
-            assertThat(server.send("POST", KEYS + "/after-theft", "").body().toString())
-                    .contains("the key file has not changed");
+            assertThat(server.send("POST", KEYS + "/after-theft?new-key=0123456789abcdef", "")
+                            .body()
+                            .toString())
+                    .contains("does not use that key");
             assertThat(server.send("POST", KEYS + "/nothing/rotate", "").status())
                     .isEqualTo(404);
             assertThat(server.send("POST", KEYS + "/data/rotate?at-once=true", "")
@@ -288,7 +292,18 @@ class KeyRotationTest {
 
             changeKeyFile(place);
             server.restart(() -> {});
-            JsonNode done = server.send("POST", KEYS + "/after-theft", "").body();
+            assertThat(server.send("POST", KEYS + "/after-theft?new-key=" + id(before, "key-file"), "")
+                            .body()
+                            .toString())
+                    .contains("an earlier key");
+            JsonNode done = server.send(
+                            "POST",
+                            KEYS + "/after-theft?new-key="
+                                    + new DataKeyFile(place.resolve("data.key"))
+                                            .read()
+                                            .id(),
+                            "")
+                    .body();
 
             assertThat(done.path("exposed").toString())
                     .contains("credentials lab")

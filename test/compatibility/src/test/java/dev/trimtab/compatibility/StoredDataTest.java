@@ -155,7 +155,8 @@ class StoredDataTest {
         release.unpackStored(folder);
         try (CurrentServer server = source.open(release, folder)) {
             Path data = folder.resolve(source == Source.MEMBER ? "member/data" : "data");
-            var old = new OldCiphertext().add(data);
+            Path cache = Files.createDirectories(data.resolveSibling("data.cache"));
+            var old = new OldCiphertext().add(data).add(cache);
             new DataKeyFile(folder.resolve("data.key")).writeSuccessor(folder.resolve("next.key"), _ -> {});
             String first = server.get("/api/v1/keys").at("/nodes/0/key-file").asText();
             Files.move(folder.resolve("next.key"), folder.resolve("data.key"), StandardCopyOption.REPLACE_EXISTING);
@@ -174,6 +175,7 @@ class StoredDataTest {
                             server.get("/api/v1/keys").path("older-data-keys").isEmpty());
 
             assertThat(old.in(data)).allMatch(file -> file.matches("(format-1|git)/.*"), "is not encrypted");
+            assertThat(old.in(cache)).noneMatch(file -> file.contains(".encrypted"));
             assertThat(server.get("/aether/v2.1.x/acme/traffic-class/gold/pdb?revision=1")
                             .toString())
                     .contains("150");
@@ -181,16 +183,16 @@ class StoredDataTest {
         }
     }
 
-    /** The usual run takes the newest release as a member, and the oldest backup. */
+    /** The usual run takes the first two. */
     static Stream<Arguments> earlierData() {
         return Stream.of(
-                        Arguments.of(Release.VERSION_0_4_0, Source.MEMBER),
+                        Arguments.of(Release.VERSION_0_4_0, Source.FOLDER),
+                        Arguments.of(Release.FORMAT_3, Source.MEMBER),
                         Arguments.of(Release.FORMAT_2, Source.BACKUP),
                         Arguments.of(Release.FORMAT_1, Source.FOLDER),
                         Arguments.of(Release.FORMAT_2, Source.FOLDER),
                         Arguments.of(Release.FORMAT_3, Source.FOLDER),
-                        Arguments.of(Release.FORMAT_3, Source.MEMBER),
-                        Arguments.of(Release.VERSION_0_4_0, Source.FOLDER),
+                        Arguments.of(Release.VERSION_0_4_0, Source.MEMBER),
                         Arguments.of(Release.VERSION_0_4_0, Source.BACKUP),
                         Arguments.of(Release.FORMAT_5, Source.FOLDER))
                 .limit(Scale.of(2, 9));

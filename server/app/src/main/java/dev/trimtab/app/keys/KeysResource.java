@@ -11,6 +11,7 @@ import dev.trimtab.contract.keys.RotationDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.log.backup.BackupFile;
+import dev.trimtab.core.log.encryption.KeyWrapper;
 import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.key.RotatingKey;
@@ -128,10 +129,14 @@ record KeysResource(
     /** The data key comes first: the others are stored under it. */
     RotationDto afterTheft(Call<?> call) {
         requireAdministrator(call);
-        if (!local.data().hasNewKeyFile() && !call.query().truth("keep-key-file", false)) {
+        KeyWrapper file = local.data().keyring().wrapper();
+        String wanted = call.query().text("new-key", "");
+        if (!wanted.equals(file.id())) {
             throw new Failure.FailedPrecondition(
-                            "the key file has not changed since the data key was made, so a thief of it could open the new keys too."
-                                    + " Change it first; or give keep-key-file if it is from after the theft")
+                            (file.ids().contains(wanted)
+                                            ? "that is an earlier key of the key file"
+                                            : "the server does not use that key")
+                                    + ", so nothing was changed. Make a new key file after the theft, put it in place on every node, and give the id that the command printed")
                     .asException();
         }
         List<String> exposed = new ExposedSecrets(

@@ -3,6 +3,7 @@ package dev.trimtab.app.start;
 import dev.trimtab.core.log.encryption.DataKey;
 import dev.trimtab.core.log.encryption.FileKeys;
 import dev.trimtab.core.log.encryption.KeyWrapper;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.NodeFile;
 import java.io.IOException;
@@ -66,6 +67,22 @@ public record DataKeyFile(Path path) {
         say.accept(file + " has the new key " + next.id() + ", and the earlier ones for earlier backups");
         say.accept("keep a copy of it elsewhere, and then put it in the place of " + path
                 + "; a running server notices that");
+    }
+
+    /** Refuses a key file that is not that of a data folder, if there is one. */
+    public void requireOpens(Path data) {
+        Path file = data.resolve(WrappedKeyring.FILE);
+        try {
+            if (Files.exists(file)
+                    && !read().ids()
+                            .contains(WrappedKeyring.decode(Files.readAllBytes(file))
+                                    .wrapper())) {
+                throw new StartException("the key file " + path + " does not open the data folder " + data
+                        + ": put the right one there first");
+            }
+        } catch (IOException e) {
+            throw new StartException("the file " + file + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     FileKeys withNewKey(FileKeys keys) {

@@ -56,6 +56,7 @@ public record NodeFiles(
         Optional<ClusterCa> existing = Files.notExists(ca) ? Optional.empty() : Optional.of(readCa());
         FileKeys dataKey = dataKey(config, say);
         if (hasNewKey) {
+            config.dataKey().requireOpens(config.data());
             dataKey = config.dataKey().withNewKey(dataKey);
             say.accept("the files have the new key " + dataKey.id() + " too; keep a copy of one elsewhere");
         }

@@ -265,7 +265,7 @@ final class RefusalsTest {
         "DELETE, /api/v1/sessions/1,                               404, 404",
         "GET,    /api/v1/keys,                                     403, 403",
         "POST,   /api/v1/keys/data/rotate,                         403, 403",
-        "POST,   /api/v1/keys/after-theft,                         403, 403",
+        "POST,   /api/v1/keys/after-theft?new-key=1,               403, 403",
         "GET,    /api/v1/audit,                                    403, 403",
         "GET,    /api/v1/version,                                  200, 200",
         "GET,    /api/v1/models,                                   200, 200",

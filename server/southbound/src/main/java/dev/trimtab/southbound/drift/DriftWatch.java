@@ -290,7 +290,7 @@ public final class DriftWatch implements Controller {
                 .orElse(now);
         try {
             if (context.connection().adapter() != null || SystemsBehind.areToldWith(Observation.modules(backend))) {
-                keepHeld("an adapter cannot compare its systems before it has got the configuration");
+                keepHeld("an adapter cannot compare its systems before it has got the configuration", false);
                 return interval;
             }
             DriftCheck.Found compared = DriftCheck.of(context, given, List.of(), backend, true);
@@ -304,23 +304,24 @@ public final class DriftWatch implements Controller {
                     .count();
             boolean isRead = compared.isUnderstood()
                     && hold.uses(Stream.concat(compared.edits().stream(), compared.others().stream()));
+            boolean isComparable = isRead && compared.unknown().isEmpty() && !Intact.hidesPassword(context.memory());
             if (count > 0) {
-                keepHeld("it differs from the configuration");
-            } else if (!isRead || !compared.unknown().isEmpty() || Intact.hidesPassword(context.memory())) {
-                keepHeld("not all that it has can be compared");
+                keepHeld("it differs from the configuration", true);
+            } else if (!isComparable) {
+                keepHeld("not all that it has can be compared", false);
             } else {
                 hold.release();
                 backlog.signal();
             }
             return interval;
         } catch (BackendRefusedException | BackendUnavailableException e) {
-            keepHeld("it cannot be read: " + e.getMessage());
+            keepHeld("it cannot be read: " + e.getMessage(), false);
             return retryPause(++failures);
         }
     }
 
-    private void keepHeld(String reason) {
-        if (!hold.keep(reason)) {
+    private void keepHeld(String reason, boolean canAdopt) {
+        if (!hold.keep(reason, canAdopt)) {
             backlog.signal();
         }
     }

@@ -85,14 +85,14 @@ public final class Hold {
     }
 
     /** Says why the hold goes on. Returns false if somebody has corrected the backend, which ends the hold. */
-    public synchronized boolean keep(String reason) {
+    public synchronized boolean keep(String reason, boolean canAdopt) {
         if (has(Holds.State.CORRECTED)) {
             release();
         }
         if (isOn()) {
             turn.end();
-            report.held("held since the restore, because " + reason
-                    + ". It gets nothing until you adopt what it has, or run 'trimtab drift " + target + " --correct'");
+            report.held("held since the restore, because " + reason + ". It gets nothing until you "
+                    + (canAdopt ? "adopt what it has, or " : "") + "run 'trimtab drift " + target + " --correct'");
             return true;
         }
         return false;
@@ -131,7 +131,7 @@ public final class Hold {
         if (freesValues) {
             table.remove(id);
         } else if (has(Holds.State.UNREAD)) {
-            table.put(id, new Holds.Entry(Holds.State.CORRECTED, List.of()));
+            table.update(id, entry -> entry.map(one -> new Holds.Entry(Holds.State.CORRECTED, one.values())));
         } else if (!has(Holds.State.CORRECTED)) {
             release();
         }

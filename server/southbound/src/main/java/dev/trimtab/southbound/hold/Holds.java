@@ -47,11 +47,15 @@ public final class Holds implements UsedValues {
         this.table = new Table<>(store, PREFIX, CODEC);
     }
 
-    /** Holds these backends, before their reconcilers start. */
+    /** Holds these backends, before their reconcilers start. The values from an earlier restore stay. */
     public void begin(List<BackendId> backends) {
         for (List<BackendId> some : Lists.partition(backends, CHANGES_AT_ONCE)) {
             if (!store.change(some.stream()
-                    .map(one -> table.change(id(one), new Entry(State.UNREAD, List.of())))
+                    .map(one -> table.change(
+                            id(one),
+                            new Entry(
+                                    State.UNREAD,
+                                    table.get(id(one)).map(Entry::values).orElse(List.of()))))
                     .toList())) {
                 throw new IllegalStateException("the holds were changed before delivery started");
             }

@@ -8,12 +8,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds in a backend's values what a pool could have handed out: integers and addresses, also as parts of {@code 65000:102}. */
+/** Finds in a backend's values what a pool could have handed out: integers and addresses, also as parts of {@code 65000:102} or {@code Vlan102}. */
 final class PoolValues {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern NUMBERS = Pattern.compile("[0-9.:/]{1,64}");
+    private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:]*");
     private static final Pattern PART = Pattern.compile("\\d+(\\.\\d+){3}|\\d+");
     private static final int DIGITS_MAX = 20;
+
+    /** A longer text is a key, a certificate or a banner. */
+    private static final int TEXT_CHARS_MAX = 255;
 
     private PoolValues() {}
 
@@ -35,8 +38,14 @@ final class PoolValues {
         if (InetAddresses.isInetAddress(address) && !address.contains("%")) {
             return Stream.of(address);
         }
-        return NUMBERS.matcher(value).matches()
-                ? PART.matcher(value).results().map(MatchResult::group).filter(part -> part.length() <= DIGITS_MAX)
-                : Stream.empty();
+        if (value.length() > TEXT_CHARS_MAX) {
+            return Stream.empty();
+        }
+        return Stream.concat(
+                PART.matcher(value)
+                        .results()
+                        .map(part -> part.group().replaceFirst("^0+(?=\\d)", ""))
+                        .filter(part -> part.length() <= DIGITS_MAX),
+                IPV6.matcher(value).results().map(MatchResult::group).filter(InetAddresses::isInetAddress));
     }
 }

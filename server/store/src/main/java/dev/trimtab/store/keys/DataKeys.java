@@ -43,7 +43,7 @@ public final class DataKeys {
     }
 
     /** Whether the key file has changed since the active key was made. */
-    public boolean hasNewKeyFile() {
+    private boolean hasNewKeyFile() {
         return !keyring.entries()
                 .getFirst()
                 .madeUnder()
@@ -77,19 +77,23 @@ public final class DataKeys {
         return node.keyFile().equals(keyring.wrapper().id());
     }
 
-    /** Does what the members wait for. Returns the ids of the keys that it has retired. */
-    public synchronized List<String> advance(Collection<Optional<NodeKeys>> reports) throws IOException {
+    /** Does what the members wait for. Returns the ids of the keys that it has retired. For one thread. */
+    public List<String> advance(Collection<Optional<NodeKeys>> reports) throws IOException {
         List<NodeKeys> known = reports.stream().flatMap(Optional::stream).toList();
         if (known.stream().anyMatch(node -> node.stage() == NodeKeys.Stage.LOG) && System.nanoTime() - fillAt >= 0) {
             store.fillLog();
             fillAt = System.nanoTime() + FILL_PAUSE.toNanos();
         }
+        return known.size() < reports.size() ? List.of() : retire(known);
+    }
+
+    private synchronized List<String> retire(List<NodeKeys> all) {
         List<String> older = keyring.entries().stream()
                 .skip(1)
                 .filter(entry -> !entry.isRetired())
                 .map(entry -> entry.key().id())
                 .toList();
-        if (older.isEmpty() || known.size() < reports.size() || !known.stream().allMatch(this::isDone)) {
+        if (older.isEmpty() || !all.stream().allMatch(this::isDone)) {
             return List.of();
         }
         store.publish(keyring.withOlderKeysRetired());

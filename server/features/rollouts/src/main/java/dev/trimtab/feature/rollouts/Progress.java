@@ -22,6 +22,8 @@ public final class Progress {
     /** In the context, once the members have confirmed that. Somebody may skip the steps that go back. */
     static final String WENT_BACK = "wentBack";
 
+    static final String NOT_BACK = "it could not go back: ";
+
     private final Instance instance;
     private final @Nullable Rollout rollout;
     private final JsonNode memo;
@@ -158,6 +160,8 @@ public final class Progress {
     public Optional<String> message() {
         Optional<String> problem = Optional.ofNullable(instance.state().problem())
                 .map(Problem::toString)
+                .filter(text ->
+                        !(text.contains(NOT_BACK) && instance.state().context().has(WENT_BACK)))
                 .or(() -> rollout().map(Rollout::problem))
                 .or(() -> rollout()
                         .filter(one -> !isOfBundle() && !one.failed().isEmpty())

@@ -320,12 +320,19 @@ public final class RolloutSteps {
             throw new ProblemException(Problem.standard(
                     "communication",
                     502,
-                    "it could not go back: " + HealthCheck.names(keeping) + " may still have the change"));
+                    Progress.NOT_BACK + HealthCheck.names(keeping) + " may still have the change"));
         }
         List<String> left = names(updated.stream()
                 .filter(member -> (member.isAbsent() && member.mayRunChange())
                         || (rollout.kind() != null && member.hold() != null)));
         ObjectNode answer = notReached(JsonNodeFactory.instance.objectNode().put(Progress.WENT_BACK, true), left);
+        if (rollout.kind() != null) {
+            Map<String, Rollout.Skip> skipped = new TreeMap<>(rollout.skipped());
+            updated.stream()
+                    .filter(member -> member.hold() != null)
+                    .forEach(member -> skipped.put(member.name(), Rollout.Skip.HELD));
+            answer.set("skipped", Rollout.JSON.valueToTree(skipped));
+        }
         return new Done(
                 answer,
                 late.isEmpty()

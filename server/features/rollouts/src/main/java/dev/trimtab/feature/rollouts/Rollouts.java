@@ -142,7 +142,7 @@ public final class Rollouts {
                     && subjects.orders.find(open.id()).filter(order::overlaps).isPresent()) {
                 throw Planner.refusal(
                         "the rollout " + open.id()
-                                + " changes the same values, and has not ended; wait for it, or abort it. One that only catches up does not go back then");
+                                + " changes the same values, and has not ended: wait for it, or abort it. If all its waves are done, an abort takes nothing back");
             }
         }
     }

@@ -1,13 +1,14 @@
 package dev.trimtab.southbound.adapter;
 
+import com.google.common.io.MoreFiles;
 import dev.trimtab.adapter.kit.CacheFile;
 import dev.trimtab.adapter.kit.DurableFile;
 import dev.trimtab.core.log.encryption.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A file of an adapter's cache, encrypted with the data key.
@@ -21,22 +22,32 @@ public record EncryptedCacheFile(Path plain, Keyring key) implements CacheFile {
     /** An adapter and a change of the data key may write the same file. */
     private static final Object WRITING = new Object();
 
-    /** Encrypts all such files of all adapters with the active key. */
+    /** Encrypts all such files with the active key. The cache has a folder for each adapter, and in it one for each instance. */
     public static void rewriteAll(Path cache, Keyring key) throws IOException {
-        try (Stream<Path> all = Files.isDirectory(cache) ? Files.walk(cache, 2) : Stream.empty()) {
-            for (Path file : all.toList()) {
-                String name = file.getFileName().toString();
-                synchronized (WRITING) {
-                    if (name.endsWith(ENDING + ".next")) {
-                        Files.deleteIfExists(file);
-                    } else if (name.endsWith(ENDING)) {
-                        var one = new EncryptedCacheFile(
-                                file.resolveSibling(name.substring(0, name.length() - ENDING.length())), key);
-                        Optional<byte[]> content = one.read();
-                        if (content.isPresent()) {
-                            one.write(content.get());
-                        }
-                    }
+        for (Path adapter : list(cache)) {
+            for (Path instance : list(adapter)) {
+                for (Path file : list(instance)) {
+                    rewrite(file, key);
+                }
+            }
+        }
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        return Files.isDirectory(folder) ? MoreFiles.listFiles(folder) : List.of();
+    }
+
+    private static void rewrite(Path file, Keyring key) throws IOException {
+        String name = file.getFileName().toString();
+        synchronized (WRITING) {
+            if (name.endsWith(ENDING + ".next")) {
+                Files.deleteIfExists(file);
+            } else if (name.endsWith(ENDING)) {
+                var one = new EncryptedCacheFile(
+                        file.resolveSibling(name.substring(0, name.length() - ENDING.length())), key);
+                Optional<byte[]> content = new DurableFile(file).read().flatMap(one::decrypt);
+                if (content.isPresent()) {
+                    one.write(content.get());
                 }
             }
         }
