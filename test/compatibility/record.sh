@@ -93,6 +93,14 @@ add_member() {
     kill -9 "$member"
 }
 
+# Since format 6. The data key stays: its change fills the log with megabytes that do not compress.
+change_keys() {
+    trimtab keys rotate signing
+    trimtab keys new-file "$work/next.key" --config "$work/settings"
+    mv "$work/next.key" data.key
+    await grep 'the new key file is in use' "$work/server.log"
+}
+
 start_backends
 start_server
 format=$(cut -d ' ' -f 2 data/FORMAT)
@@ -114,6 +122,7 @@ trimtab set --target acme '/traffic-class[traffic-class-id=gold]/pdb' 100 --wait
 trimtab set --target lab /net/gateway '2001:DB8:0:0::1'
 [ "$format" = 1 ] || add_records
 [ -z "$has_features" ] || add_features
+[ "$format" -lt 6 ] || change_keys
 
 api /aether/v2.1.x/acme'?content=config' > expected/acme.json
 api /net/v1.0.x/lab'?content=config' > expected/lab.json

@@ -76,7 +76,15 @@ class ClusterFaultsTest {
         LocalCluster cluster = faulty.cluster();
         String token;
         try (var clients = new Clients(cluster.process(cluster.awaitReady()))) {
-            token = login(clients);
+            clients.rest(
+                    "POST",
+                    "/api/v1/service-accounts",
+                    "{\"name\": \"restorer\", \"groups\": [\"administrator\"]}",
+                    "");
+            token = clients.rest("POST", "/api/v1/service-accounts/restorer/tokens", "{\"name\": \"test\"}", "")
+                    .body()
+                    .required("token")
+                    .asText(); // a restore ends a login
         }
         var restore = new ClusterRestore(faulty, folder, token);
         ClusterRestore.Lost lost = restore.loseAllNodes();

@@ -150,11 +150,14 @@ final class DataFolder implements AutoCloseable {
         return beginKeyring(key.formerDataKey(id).orElseThrow(() -> otherKey(id)), firstStart, key);
     }
 
+    /** One that is there is never replaced, whatever the file {@link #FORMAT_FILE} says. */
     private Keyring beginKeyring(DataKey first, Instant created, KeyWrapper key) throws IOException {
-        var made = Keyring.of(first, created, key, this::save);
-        save(made.wrapped());
+        if (Files.notExists(folder.resolve(WrappedKeyring.FILE))) {
+            save(Keyring.of(first, created, key, this::save).wrapped());
+        }
+        Keyring begun = readKeyring(key);
         writeFormat(folder, FORMAT);
-        return made;
+        return begun;
     }
 
     private Keyring readKeyring(KeyWrapper key) {

@@ -264,4 +264,17 @@ class StoreStartTest {
     private RaftConfigStore open(RaftSettings.Bounds bounds) {
         return RaftConfigStore.open(TestSettings.singleNode(folder, TestKey.KEY).withBounds(bounds));
     }
+
+    @Test
+    void keyringOutlastsALostFormatFile(@TempDir Path other) throws IOException {
+        String key;
+        try (var data = DataFolder.open(other, TestKey.KEY)) {
+            key = data.keyring().active().id();
+        }
+        Files.delete(other.resolve("FORMAT"));
+
+        try (var data = DataFolder.open(other, TestKey.KEY)) {
+            assertThat(data.keyring().active().id()).isEqualTo(key);
+        }
+    }
 }
