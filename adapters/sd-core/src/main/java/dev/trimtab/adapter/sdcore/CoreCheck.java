@@ -10,12 +10,10 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -97,19 +95,16 @@ final class CoreCheck {
 
     private void refuseSecond(WantedObject slice, String snssai, Map<String, JsonNode> after) {
         Set<String> written = Bodies.byName(puts(Kinds.NETWORK_SLICE)).keySet();
-        Optional<ObjectKey> foreign = after.entrySet().stream()
+        after.entrySet().stream()
                 .filter(other -> !written.contains(other.getKey())
                         && Bodies.snssai(other.getValue()).equals(snssai))
                 .map(other -> new ObjectKey(Kinds.NETWORK_SLICE, core, other.getKey()))
                 .filter(objects::isForeign)
-                .min(Comparator.naturalOrder());
+                .forEach(foreign -> ForeignSlices.log(foreign, slice));
         refuse(
                 slice,
-                foreign.map(key -> ForeignSlices.named(key) + ",").orElse("another slice of the core") + " has "
-                        + snssai
-                        + ", and a core has one set of rules and pools for the same SST and SD. Write another sd"
-                        + foreign.map(key -> ", or " + ForeignSlices.wayOut(key))
-                                .orElse(""));
+                "another slice of the core has " + snssai
+                        + ", and a core has one set of rules and pools for the same SST and SD. Write another sd");
     }
 
     /** Whether a slice that is not written would lose its flow numbers to those that come before it now. */

@@ -35,7 +35,7 @@ final class CoreObjects {
         return attached == null ? Map.of() : attached.accepted(kind, endpoint);
     }
 
-    /** Whether no target has the object. Only then may its name be shown to any of them. */
+    /** Whether no target has the object at this address. One may have it at another address of the same core. */
     boolean isForeign(ObjectKey key) {
         ClientContext attached = context;
         return attached != null && !attached.isClaimed(key);

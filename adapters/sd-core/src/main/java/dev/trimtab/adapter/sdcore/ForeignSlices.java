@@ -15,17 +15,24 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Finds the slices of no target that decide what a target's devices get: by the same SST and SD, or by holding one of its groups. They
- * are named, and never changed. Thread-safe.
+ * Finds the foreign slices that decide what a target's devices get: by the same SST and SD, or by holding one of its groups. They are
+ * never changed. One may be another enterprise's, which reaches the core at another address, so only the log names it. Thread-safe.
  */
 final class ForeignSlices {
+    private static final Logger log = LoggerFactory.getLogger(ForeignSlices.class);
+
     private final CoreObjects objects;
     private final Map<URI, Map<ObjectKey, JsonNode>> seen = new ConcurrentHashMap<>();
 
     /** The groups that a foreign slice has held since they were served last. */
     private final Set<ObjectKey> taken = ConcurrentHashMap.newKeySet();
+
+    /** The clashes that the log has, each as the own object and the foreign slice. */
+    private final Set<List<ObjectKey>> logged = ConcurrentHashMap.newKeySet();
 
     private record Clash(WantedObject own, ObjectKey foreign) {
         boolean isOfGroup() {
@@ -33,9 +40,9 @@ final class ForeignSlices {
         }
 
         String words() {
-            return (isOfGroup() ? "group '%s' is also in %s" : "slice '%s' has the same SST and SD as %s")
-                            .formatted(own.key().name(), named(foreign))
-                    + ", whose rules may count instead. Change that slice, or " + wayOut(foreign);
+            return (isOfGroup() ? "group '%s' is also in" : "slice '%s' has the same SST and SD as")
+                            .formatted(own.key().name())
+                    + " another slice of the core, whose rules may count instead; an administrator finds its name in the log";
         }
 
         Remark remark() {
@@ -43,10 +50,10 @@ final class ForeignSlices {
                     own.origin(),
                     Remark.Status.DIFFERS,
                     (isOfGroup()
-                                    ? "A slice of the core that no target owns holds this group too."
-                                    : "A slice of the core that no target owns has the same SST and SD.")
-                            + " Change or delete that slice at the core.",
-                    "the rules and pools of either this or the core's slice '" + foreign.name() + "'");
+                                    ? "Another slice of the core holds this group too."
+                                    : "Another slice of the core has the same SST and SD.")
+                            + " An administrator finds its name in the log.",
+                    "the rules and pools of either this or another slice");
         }
     }
 
@@ -54,12 +61,12 @@ final class ForeignSlices {
         this.objects = objects;
     }
 
-    static String named(ObjectKey slice) {
-        return "the core's slice '" + slice.name() + "', which no target owns";
-    }
-
-    static String wayOut(ObjectKey slice) {
-        return "remove it with DELETE " + Kinds.uri(slice);
+    /** Names a slice that is in the way, for administrators. */
+    static void log(ObjectKey foreign, WantedObject own) {
+        log.atWarn()
+                .addKeyValue("slice", Kinds.uri(foreign))
+                .addKeyValue("clashesWith", own.key().name())
+                .log("a foreign slice is in the way; a target may own it at another address of this core");
     }
 
     /** Asks the core, and says what is in the way of these objects; empty if nothing is. */
@@ -74,11 +81,15 @@ final class ForeignSlices {
         seen.put(core, foreign);
         List<Clash> clashes = clashes(core, () -> wanted);
         clashes.stream()
+                .filter(clash -> logged.add(List.of(clash.own().key(), clash.foreign())))
+                .forEach(clash -> log(clash.foreign(), clash.own()));
+        logged.removeIf(pair -> pair.getLast().endpoint().equals(core) && !foreign.containsKey(pair.getLast()));
+        clashes.stream()
                 .filter(Clash::isOfGroup)
                 .forEach(clash -> taken.add(clash.own().key()));
         return clashes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(clashes.stream().map(Clash::words).collect(Collectors.joining("; ")));
+                : Optional.of(clashes.stream().map(Clash::words).distinct().collect(Collectors.joining("; ")));
     }
 
     /** The groups that a foreign slice has let go. The core has removed their members with that, until they are {@link #served}. */
@@ -97,11 +108,12 @@ final class ForeignSlices {
     }
 
     List<Remark> remarks(URI core, Supplier<List<WantedObject>> accepted) {
-        return clashes(core, accepted).stream().map(Clash::remark).toList();
+        return clashes(core, accepted).stream().map(Clash::remark).distinct().toList();
     }
 
     void forget(URI core) {
         seen.remove(core);
+        logged.removeIf(pair -> pair.getLast().endpoint().equals(core));
         taken.removeIf(group -> group.endpoint().equals(core));
     }
 

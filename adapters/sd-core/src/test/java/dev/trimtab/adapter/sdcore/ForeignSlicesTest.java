@@ -18,7 +18,7 @@ import java.net.URI;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Slices of no target that decide what a target's devices get. */
+/** Foreign slices that decide what a target's devices get. */
 class ForeignSlicesTest extends PhoneFixture {
     private static final Packet ANY = Packet.tcp("198.51.100.7", 443);
 
@@ -59,7 +59,7 @@ class ForeignSlicesTest extends PhoneFixture {
     }
 
     @Test
-    void theCheckNamesASliceWithTheSameSstAndSdUntilItIsGone() throws Exception {
+    void theCheckFindsASliceWithTheSameSstAndSdUntilItIsGone() throws Exception {
         denyAll();
         apply(other);
         backend.resume(Map.of());
@@ -68,14 +68,15 @@ class ForeignSlicesTest extends PhoneFixture {
 
         // The status is "waiting" before the first check too.
         await().untilAsserted(() -> assertThat(system(acme).path("reason").asText())
-                .contains("'zz'", "hall-alpha", "DELETE " + path("zz")));
+                .contains("hall-alpha", "an administrator")
+                .doesNotContain("zz", "DELETE"));
         awaitStatus("waiting");
 
         acme.filter("payroll", "203.0.113.0/24", true);
         apply(acme);
         assertThat(system(acme).path("status").asText()).isEqualTo("waiting");
         assertThat(listedPaths(acme)).containsExactly(ALPHA);
-        assertThat(listed(acme).getFirst().enforced()).contains("'zz'");
+        assertThat(listed(acme).getFirst().enforced()).contains("another slice").doesNotContain("zz");
         assertThat(listed(other)).isEmpty();
 
         deleteByHand("zz");
@@ -85,14 +86,14 @@ class ForeignSlicesTest extends PhoneFixture {
     }
 
     @Test
-    void aSliceThatHoldsAGroupIsNamedAndTheGroupIsServedWhenItIsGone() throws Exception {
+    void aSliceThatHoldsAGroupIsFoundAndTheGroupIsServedWhenItIsGone() throws Exception {
         denyAll();
         makeByHand("gamma", "000077", "hall-robots");
         acme.at("/slice/0").put("sd", "78");
         apply(acme);
 
         assertThat(system(acme).path("status").asText()).isEqualTo("waiting");
-        assertThat(system(acme).path("reason").asText()).contains("'gamma'", "hall-robots", "DELETE " + path("gamma"));
+        assertThat(system(acme).path("reason").asText()).contains("hall-robots").doesNotContain("gamma", "DELETE");
         assertThat(listedPaths(acme)).containsExactly(HALL + "/device-group[device-group-id=hall-robots]");
 
         deleteByHand("gamma");
@@ -102,13 +103,16 @@ class ForeignSlicesTest extends PhoneFixture {
     }
 
     @Test
-    void aRefusalNamesTheSliceOfNoTargetAndStaysTheStatus() throws Exception {
+    void aRefusalNamesNoForeignSliceAndStaysTheStatus() throws Exception {
         backend.resume(Map.of());
         apply(acme);
         makeByHand("gamma", "000077", "hall-robots");
         acme.at("/slice/0").put("sd", "77");
 
-        assertRefused(acme, "'gamma'", "DELETE " + path("gamma"));
+        assertThatExceptionOfType(BackendRefusedException.class)
+                .isThrownBy(() -> apply(acme))
+                .withMessageContaining("Write another sd")
+                .withMessageNotContainingAny("gamma", "DELETE", "no target");
 
         int reads = core.reads();
         await().until(() -> core.reads() > reads + 40);

@@ -17,6 +17,7 @@ public final class Faults {
 
     private final List<Fault> listed = new ArrayList<>();
     private int count;
+    private String ofSheet = "";
 
     private record Fault(int line, String cause) {}
 
@@ -35,6 +36,11 @@ public final class Faults {
         if (!sheet.isEmpty()) {
             throw unreadable("a sheet is named, and the file is no XLSX workbook");
         }
+    }
+
+    /** Names the sheet that the lines are of. */
+    void inSheet(String name) {
+        ofSheet = " of the sheet '" + name + "'";
     }
 
     public void add(int line, String cause) {
@@ -60,7 +66,7 @@ public final class Faults {
                         Stream.concat(
                                         listed.stream()
                                                 .sorted(Comparator.comparingInt(Fault::line))
-                                                .map(fault -> "line " + fault.line() + ": " + fault.cause()),
+                                                .map(fault -> "line " + fault.line() + ofSheet + ": " + fault.cause()),
                                         more)
                                 .map(message -> new Violation(list, "file", null, message, null))
                                 .toList())

@@ -46,6 +46,7 @@ public final class XlsxFile {
                     if (read(rows.iterator(), file)) {
                         if (workbook.getSheets().count() > 1) {
                             file.note("Only the sheet '" + sheet.getName() + "' is read.");
+                            file.faults().inSheet(sheet.getName());
                         }
                         return;
                     }

@@ -59,7 +59,7 @@ public final class Problems {
                 Problem.of(400, "malformed", "The request is malformed", detail)
                         .with("path", malformed.path().toString());
             case Failure.Invalid invalid ->
-                Problem.of(422, "invalid", "The configuration would break the model", detail)
+                Problem.of(422, "invalid", title(invalid), detail)
                         .with("target", invalid.target().value())
                         .with("violations", Problem.violations(invalid.violations()));
             case Failure.Unsupported _ -> Problem.of(501, "unsupported", "Not supported", detail);
@@ -167,5 +167,11 @@ public final class Problems {
         if (name.equals("availableMethods")) {
             ctx.header("Allow", value);
         }
+    }
+
+    private static String title(Failure.Invalid invalid) {
+        return invalid.violations().stream().anyMatch(one -> one.rule().equals("file"))
+                ? "The file has faults"
+                : "The configuration would break the model";
     }
 }

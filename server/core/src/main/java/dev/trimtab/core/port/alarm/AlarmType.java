@@ -13,8 +13,8 @@ public record AlarmType(String name, String advice) {
             "backend-unreachable",
             "Check that the backend runs, and its address and credentials. Changes wait for it.");
     /** As {@link #BACKEND_UNREACHABLE}. */
-    public static final AlarmType BACKEND_REFUSED =
-            new AlarmType("backend-refused", "Correct or undo the change that it refuses, or its login.");
+    public static final AlarmType BACKEND_REFUSED = new AlarmType(
+            "backend-refused", "Correct what the alarm names: the change, the login, or the target's adapter-access.");
     /** Of the instances of a workflow; the qualifier is the instance's id. */
     public static final AlarmType WORKFLOW_FAILED =
             new AlarmType("workflow-failed", "Retry or skip the step, or cancel the instance.");

@@ -17,7 +17,7 @@ final class Delivery {
     private final Outbox outbox;
     private final InstantSource clock;
     private final Ticker ticker;
-    private volatile Outcome outcome = new Outcome(null, "");
+    private volatile Outcome outcome = new Outcome(null, "", false);
     private int failures;
     /** By {@link #ticker}, which no wrong clock moves. */
     private long nextRound;
@@ -30,8 +30,9 @@ final class Delivery {
      *
      * @param success null if nothing has been taken since this node leads
      * @param error empty after a success
+     * @param isPartial whether the error is of some recipients only
      */
-    record Outcome(@Nullable Instant success, String error) {}
+    record Outcome(@Nullable Instant success, String error, boolean isPartial) {}
 
     /** Makes the receiver for one round: settings and credentials may have changed. */
     @FunctionalInterface
@@ -79,7 +80,7 @@ final class Delivery {
                 nextRepeat = ticker.read() + AlertmanagerReceiver.REPEAT.toNanos();
             }
             failures = 0;
-            outcome = new Outcome(clock.instant(), error);
+            outcome = new Outcome(clock.instant(), error, !error.isEmpty());
         } catch (DeliveryException | CredentialsException e) {
             failed(String.valueOf(e.getMessage()));
         }
@@ -102,18 +103,20 @@ final class Delivery {
     /** A round has failed. */
     void failed(String error) {
         nextRound = ticker.read() + RETRY.after(++failures).toNanos();
-        outcome = new Outcome(outcome.success(), error);
+        outcome = new Outcome(outcome.success(), error, false);
     }
 
-    /** Sends one event now. Gives why that has failed; empty after a success. */
-    String test(Notice notice, Opener opener) throws InterruptedException {
+    /** Sends one event now. */
+    Outcome test(Notice notice, Opener opener) throws InterruptedException {
+        Outcome tested;
         try {
-            opener.open().send(List.of(new Notice.Event(Notice.TEST, notice, null, false, clock.instant())));
-            outcome = new Outcome(clock.instant(), "");
-            return "";
+            String error =
+                    send(opener.open(), List.of(new Notice.Event(Notice.TEST, notice, null, false, clock.instant())));
+            tested = new Outcome(error.isEmpty() ? clock.instant() : outcome.success(), error, !error.isEmpty());
         } catch (DeliveryException | CredentialsException e) {
-            outcome = new Outcome(outcome.success(), String.valueOf(e.getMessage()));
-            return String.valueOf(e.getMessage());
+            tested = new Outcome(outcome.success(), String.valueOf(e.getMessage()), false);
         }
+        outcome = tested;
+        return tested;
     }
 }

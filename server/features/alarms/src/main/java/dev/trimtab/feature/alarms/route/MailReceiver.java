@@ -20,8 +20,12 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -35,6 +39,8 @@ import java.util.stream.Stream;
 record MailReceiver(URI address, Route.Mail settings, Login login, String portal) implements Receiver {
     private static final int SUBJECT_MAX = 150;
     private static final int TOLD_MAX = 100;
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     /** The longest of RFC 5321, section 4.5.3.2. A client that gives up earlier sends a copy of a mail that has arrived. */
     private static final Duration REPLY = Duration.ofMinutes(10);
@@ -156,8 +162,11 @@ record MailReceiver(URI address, Route.Mail settings, Login login, String portal
 
     private String paragraph(Notice.Event event) {
         Notice notice = event.notice();
-        Stream<String> details =
-                Stream.of(notice.resource(), "since " + notice.since(), event.advice(), notice.link(portal));
+        Stream<String> details = Stream.of(
+                notice.resource(),
+                "since " + TIME.format(Instant.parse(notice.since())),
+                event.advice(),
+                notice.link(portal));
         return event.headline() + "\n"
                 + details.filter(line -> !line.isEmpty())
                         .map(line -> "  " + line + "\n")

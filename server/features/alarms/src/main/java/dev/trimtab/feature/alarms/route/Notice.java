@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.core.port.alarm.AlarmId;
+import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
 import dev.trimtab.feature.alarms.list.Alarm;
 import dev.trimtab.feature.alarms.list.Grouping;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -41,20 +43,43 @@ record Notice(
     static final String TEST = "test";
     private static final int TEXT_MAX = 1024;
     private static final int NAMED_MAX = 10;
+    private static final String BY_NAME = "trimtab/name=";
 
-    /** What has happened to a notice; {@code before} is what the receiver has been told, null for nothing. */
-    record Event(String type, Notice notice, @Nullable Notice before, boolean isEnd, Instant time, String id) {
+    /** The alarms of a backend that take each other's place. */
+    private static final Map<String, String> OTHER_CAUSE = Map.of(
+            AlarmType.BACKEND_UNREACHABLE.name(),
+            AlarmType.BACKEND_REFUSED.name(),
+            AlarmType.BACKEND_REFUSED.name(),
+            AlarmType.BACKEND_UNREACHABLE.name());
+
+    /**
+     * What has happened to a notice.
+     *
+     * @param before what the receiver has been told, null for nothing
+     * @param isReplaced whether it has cleared only because the backend now fails in another way
+     */
+    record Event(
+            String type,
+            Notice notice,
+            @Nullable Notice before,
+            boolean isEnd,
+            boolean isReplaced,
+            Instant time,
+            String id) {
         Event(String type, Notice notice, @Nullable Notice before, boolean isEnd, Instant time) {
-            this(type, notice, before, isEnd, time, UUID.randomUUID().toString());
+            this(type, notice, before, isEnd, false, time, UUID.randomUUID().toString());
         }
 
         /** As a retry of an earlier one. */
         Event repeating(Event earlier) {
-            return new Event(type, notice, before, isEnd, earlier.time, earlier.id);
+            return new Event(type, notice, before, isEnd, isReplaced, earlier.time, earlier.id);
         }
 
         /** One line for people. */
         String headline() {
+            if (isReplaced) {
+                return "not recovered, the cause has changed. It was: " + notice.text;
+            }
             boolean isRaised = notice.subject.equals(ALARM) && !isEnd;
             return (isRaised ? notice.severity : type.replace("alarm.", "").replace('.', ' ')) + ": " + notice.text;
         }
@@ -79,41 +104,54 @@ record Notice(
                 alarm.raised().toString());
     }
 
-    /** Some alarms of one group, the worst first. It has no resource, and its text changes only when its members do. */
-    static Notice ofGroup(String label, Grouping.Key key, List<Alarm> alarms, String advice) {
-        String qualifier = key.value().isEmpty() ? "!" + label : label + "=" + key.value();
+    /** The selector of an alarm's group. A target without the label is a group of its own, because it shares nothing with the others. */
+    static String groupOf(Grouping grouping, Alarm alarm) {
+        String value = grouping.keyOf(alarm).value();
+        return value.isEmpty() ? BY_NAME + alarm.id().target() : grouping.label() + "=" + value;
+    }
+
+    /** Some alarms of one type and group, the worst first. It has no resource, and its text begins with its members. */
+    static Notice ofGroup(String selector, List<Alarm> alarms, String advice) {
         List<String> targets = alarms.stream()
                 .map(one -> one.id().target().value())
                 .distinct()
                 .sorted()
                 .toList();
-        String text = "%d %s %s (%s): %s%s"
-                .formatted(
-                        alarms.size(),
-                        key.type(),
-                        alarms.size() == 1 ? "alarm" : "alarms",
-                        qualifier,
-                        String.join(", ", Iterables.limit(targets, NAMED_MAX)),
-                        targets.size() > NAMED_MAX ? " and " + (targets.size() - NAMED_MAX) + " more" : "");
+        String members = String.join(", ", Iterables.limit(targets, NAMED_MAX))
+                + (targets.size() > NAMED_MAX ? " and " + (targets.size() - NAMED_MAX) + " more" : "")
+                + (selector.startsWith(BY_NAME) ? "" : " (" + selector + ")");
         Alarm worst = alarms.getFirst();
+        boolean isAlone = alarms.size() == 1;
+        String text =
+                (isAlone ? members : alarms.size() + " alarms of " + members + ", the worst") + ": " + worst.text();
         Instant since = Collections.min(Lists.transform(alarms, Alarm::raised));
         return new Notice(
                 ALARM,
                 "",
                 "",
-                key.type(),
-                qualifier,
+                worst.id().type(),
+                selector,
                 worst.severity().word(),
-                text,
-                advice + " The worst: " + worst.text(),
-                "/",
+                Finding.printable(text, TEXT_MAX),
+                advice,
+                isAlone ? worst.page() : "/",
                 since.toString());
     }
 
     /** Whether a receiver that was told the other one has to be told this. */
     boolean isNewsAfter(Notice told) {
         boolean isGroup = subject.equals(ALARM) && resource.isEmpty();
-        return !severity.equals(told.severity) || (isGroup && !text.equals(told.text));
+        return !severity.equals(told.severity) || (isGroup && !members().equals(told.members()));
+    }
+
+    private String members() {
+        return text.split(": ", 2)[0];
+    }
+
+    /** Whether the same backend or group has had its other alarm since this one began. */
+    boolean isReplacedIn(Map<String, Notice> lasting) {
+        Notice other = OTHER_CAUSE.containsKey(type) ? lasting.get(id(OTHER_CAUSE.get(type))) : null;
+        return other != null && !Instant.parse(other.since).isBefore(Instant.parse(since));
     }
 
     /** For programs. */
@@ -155,7 +193,11 @@ record Notice(
     }
 
     String id() {
-        return digest(subject + "\n" + resource + "\n" + type + "\n" + qualifier);
+        return id(type);
+    }
+
+    private String id(String ofType) {
+        return digest(subject + "\n" + resource + "\n" + ofType + "\n" + qualifier);
     }
 
     /** Empty without the portal's URL. */

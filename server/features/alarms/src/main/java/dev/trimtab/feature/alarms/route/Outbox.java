@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -89,6 +90,7 @@ final class Outbox {
                     restore,
                     null,
                     true,
+                    false,
                     Instant.parse(restore.since()),
                     RESTORE_ID + Notice.digest(restore.since())));
         }
@@ -109,7 +111,15 @@ final class Outbox {
                 String end = told.subject().equals(Notice.ALARM)
                         ? "alarm." + now.ends().getOrDefault(id, "cleared")
                         : "approval.ended";
-                events.add(new Notice.Event(end, told, told, true, time));
+                boolean isReplaced = end.equals("alarm.cleared") && told.isReplacedIn(now.lasting());
+                events.add(new Notice.Event(
+                        end,
+                        told,
+                        told,
+                        true,
+                        isReplaced,
+                        time,
+                        UUID.randomUUID().toString()));
             } else if (present.isNewsAfter(told)) {
                 events.add(new Notice.Event("alarm.changed", present, told, false, time));
             }

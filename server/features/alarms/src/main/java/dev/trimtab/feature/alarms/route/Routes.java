@@ -229,12 +229,13 @@ public final class Routes implements AlarmSource, AutoCloseable {
                 .findFirst()
                 .orElseThrow(() -> new Failure.NotFound("there is no route " + name).asException());
         try {
-            String error = delivery.apply(route)
+            Delivery.Outcome outcome = delivery.apply(route)
                     .test(
                             Notice.ofTest(name, by.subject(), kernel.clock().instant()),
                             () -> receiver(route, now, source));
-            if (!error.isEmpty()) {
-                throw new Failure.FailedPrecondition("the test was not delivered: " + error).asException();
+            if (!outcome.error().isEmpty()) {
+                String what = outcome.isPartial() ? "did not reach everybody" : "was not delivered";
+                throw new Failure.FailedPrecondition("the test " + what + ": " + outcome.error()).asException();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -267,8 +268,8 @@ public final class Routes implements AlarmSource, AutoCloseable {
             AlarmId id = FAILED.at(route.resource());
             Delivery.Outcome outcome = delivery(route).outcome();
             if (!outcome.error().isEmpty()) {
-                findings.raise(new Finding(
-                        id, Severity.MAJOR, "The route " + route.name() + " cannot deliver: " + outcome.error()));
+                String what = outcome.isPartial() ? " does not reach everybody: " : " cannot deliver: ";
+                findings.raise(new Finding(id, Severity.MAJOR, "The route " + route.name() + what + outcome.error()));
             } else if (outcome.success() == null) {
                 findings.keep(id::equals);
             }

@@ -72,14 +72,16 @@ record Situation(List<Notice> news, Map<String, Notice> lasting, Map<String, Str
     /** Tells of the groups of {@code tops}. A group lasts as long as one of its alarms does, and ends as they do. */
     private void group(Grouping grouping, List<Alarm> alarms, List<Alarm> tops, Function<String, String> advice) {
         Function<List<Alarm>, List<Notice>> groups = some -> some.stream()
-                .collect(Collectors.groupingBy(grouping::keyOf, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        one -> Map.entry(one.id().type(), Notice.groupOf(grouping, one)),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(one -> Notice.ofGroup(
-                        grouping.label(),
-                        one.getKey(),
+                        one.getKey().getValue(),
                         one.getValue(),
-                        advice.apply(one.getKey().type())))
+                        advice.apply(one.getKey().getKey())))
                 .toList();
         List<Alarm> lasts = new ArrayList<>();
         for (Alarm alarm : alarms.stream().sorted(Alarm.WORST_FIRST).toList()) {

@@ -53,6 +53,10 @@ public final class BackendAlarms implements AlarmSource {
     /** A system that has no URL, such as {@code fleet-manager:main}. */
     private static final Pattern KIND_AND_NAME = Pattern.compile("([a-z-]+):([^/]+)");
 
+    /** How adapters word a refused login. They report one status for all refusals, so only the reason tells. */
+    private static final Pattern LOGIN =
+            Pattern.compile("(refused with|answered) 401\\b|wants another login|does not accept the token");
+
     private final Targets targets;
     private final InstantSource clock;
     private final Instant started;
@@ -215,8 +219,7 @@ public final class BackendAlarms implements AlarmSource {
                 }
                 case "refused" -> {
                     if (!ofSystems.contains(sync)) {
-                        findings.raise(
-                                finding(AlarmType.BACKEND_REFUSED, Severity.MAJOR, "refuses the configuration", error));
+                        findings.raise(finding(AlarmType.BACKEND_REFUSED, Severity.MAJOR, refusal(error), error));
                     }
                 }
                 case "drifted" ->
@@ -284,8 +287,8 @@ public final class BackendAlarms implements AlarmSource {
                 case "unreachable" ->
                     findings.raise(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
                 case "refused" ->
-                    findings.raise(
-                            ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " refuses the configuration", system));
+                    findings.raise(ofSystem(
+                            AlarmType.BACKEND_REFUSED, id, subject + " " + refusal(system.text("reason")), system));
                 case "waiting" -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
                 default -> {}
             }
@@ -343,6 +346,13 @@ public final class BackendAlarms implements AlarmSource {
         private String page() {
             return BackendAlarms.page(target);
         }
+    }
+
+    static String refusal(String reason) {
+        if (reason.contains("the target's adapter-access/")) {
+            return "is blocked by Trimtab's allow-list";
+        }
+        return LOGIN.matcher(reason).find() ? "refuses the login" : "refuses the configuration";
     }
 
     static String page(TargetId target) {

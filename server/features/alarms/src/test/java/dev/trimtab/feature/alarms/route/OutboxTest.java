@@ -1,6 +1,7 @@
 package dev.trimtab.feature.alarms.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.common.base.Ticker;
 import dev.trimtab.core.log.ConfigStore;
@@ -54,8 +55,8 @@ class OutboxTest {
         return new Alarm(
                 new AlarmId(Resource.parse(target + ":/"), type, ""),
                 severity,
-                "",
-                "",
+                target + " fails",
+                "/targets/" + target,
                 NOW,
                 NOW,
                 NOW,
@@ -116,6 +117,20 @@ class OutboxTest {
     }
 
     @Test
+    void anotherCauseOfABackendIsNoRecovery() {
+        Alarm refused = alarm("backend-refused", null);
+        deliver(alarm("backend-unreachable", null));
+
+        assertThat(due(refused))
+                .extracting(Notice.Event::type, Notice.Event::headline)
+                .containsExactlyInAnyOrder(
+                        tuple("alarm.raised", "major: acme fails"),
+                        tuple("alarm.cleared", "not recovered, the cause has changed. It was: acme fails"));
+        deliver(refused);
+        assertThat(due()).extracting(Notice.Event::headline).containsExactly("cleared: acme fails");
+    }
+
+    @Test
     void aRetryHasTheTimeOfItsEvent() {
         deliver(SITE);
         Situation none = Situation.of(ROUTE, List.of(), List.of(), _ -> "");
@@ -134,9 +149,14 @@ class OutboxTest {
         Alarm b = alarm("b", "down", Severity.MAJOR, null);
         Alarm c = alarm("c", "down", Severity.MAJOR, null);
 
-        assertThat(due(a, b, c))
+        assertThat(due(a, b, c, alarm("d", "down", Severity.MAJOR, null)))
                 .extracting(event -> event.notice().text())
-                .containsExactlyInAnyOrder("2 down alarms (region=north): a, b", "1 down alarm (!region): c");
+                .containsExactlyInAnyOrder(
+                        "2 alarms of a, b (region=north), the worst: a fails", "c: c fails", "d: d fails");
+        assertThat(due(a))
+                .extracting(
+                        event -> event.notice().text(), event -> event.notice().page())
+                .containsExactly(tuple("a (region=north): a fails", "/targets/a"));
         assertThat(deliver(a)).containsExactly("alarm.raised down");
         assertThat(deliver(a, b)).containsExactly("alarm.changed down");
         assertThat(deliver(a, b)).isEmpty();

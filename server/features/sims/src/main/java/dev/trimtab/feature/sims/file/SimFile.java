@@ -7,6 +7,7 @@ import dev.trimtab.api.table.Texts;
 import dev.trimtab.api.table.XlsxFile;
 import dev.trimtab.engine.memory.WorkingMemory;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,8 @@ public final class SimFile {
     private static final int FAULTS_MAX = 100;
     private static final int HEADER_CHARS_MAX = 40;
     private static final Pattern LIKE_A_KEY = Pattern.compile("[0-9a-fA-F]{8,}");
+    private static final Pattern WORD = Pattern.compile("\\p{L}{3}");
+    private static final Pattern CODE = Pattern.compile("(\\p{XDigit}[ :-]?){12}|[0-9][eE]\\+[0-9]");
 
     private final List<Card> cards = new ArrayList<>();
     private final Set<String> dropped = new LinkedHashSet<>();
@@ -84,13 +87,24 @@ public final class SimFile {
             WorkingMemory.current().need((long) CHARGED_AT_ONCE * CARD_BYTES);
         }
         Map<Field, String> values = new EnumMap<>(Field.class);
-        written.forEach((field, cell) -> cells.value(
-                        field, cell, cause -> faults.add(line, field.title() + " " + cause))
+        List<String> causes = new ArrayList<>();
+        written.forEach((field, cell) -> cells.value(field, cell, cause -> causes.add(field.title() + " " + cause))
                 .ifPresent(value -> values.put(field, value)));
+        if (!causes.isEmpty() && isProse(written.values())) {
+            faults.add(line, "this row is no card; remove it from the file, or correct it: " + causes.getFirst());
+        } else {
+            causes.forEach(cause -> faults.add(line, cause));
+        }
         if (values.containsKey(Field.OPC) && values.remove(Field.OP) != null) {
             note("The OP is not stored for cards that have an OPc.");
         }
         cards.add(new Card(line, values));
+    }
+
+    /** Words, and nothing like the number or key of a card: a sum or a remark. */
+    private static boolean isProse(Collection<String> row) {
+        return row.stream().anyMatch(cell -> WORD.matcher(cell).lookingAt())
+                && row.stream().noneMatch(cell -> CODE.matcher(cell).find());
     }
 
     /** Notes a column whose values are not stored. */

@@ -193,7 +193,10 @@ final class SimFileTest {
 
         assertThat(file.cards()).extracting(Card::values).containsExactly(Map.of(Field.IMSI, IMSI));
         assertThat(file.notes()).contains("Hidden rows are read too.");
-        assertThat(faults(file)).singleElement().asString().startsWith("line 3: IMSI is a formula without a result");
+        assertThat(faults(file))
+                .singleElement()
+                .asString()
+                .startsWith("line 3 of the sheet 'Cards': IMSI is a formula without a result");
     }
 
     /** A workbook with a cover sheet, whose sheet Cards has these rows. */
@@ -243,7 +246,10 @@ final class SimFileTest {
                 .containsExactly(
                         Map.of(Field.IMSI, IMSI, Field.DESCRIPTION, "2026-05-01"),
                         Map.of(Field.IMSI, "001010000000102"));
-        assertThat(faults(file)).singleElement().asString().startsWith("line 5: IMSI is a formula without a result");
+        assertThat(faults(file))
+                .singleElement()
+                .asString()
+                .startsWith("line 5 of the sheet 'Cards': IMSI is a formula without a result");
         assertThatThrownBy(() -> SimFile.read(bytes, new Layout("Cover", Map.of())))
                 .hasMessageContaining("rows of that sheet");
         assertThatThrownBy(() -> SimFile.read(bytes, new Layout("Box", Map.of())))
@@ -267,6 +273,24 @@ final class SimFileTest {
                 .satisfiesExactly(
                         fault -> assertThat(fault).contains("rounded by a spreadsheet"),
                         fault -> assertThat(fault).contains("wrong character at place 6"));
+    }
+
+    @Test
+    void footerIsRefusedAsNoCardWithItsSheet() throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var workbook = new Workbook(bytes, "test", "1.0")) {
+            workbook.newWorksheet("Cover").value(0, 0, "Order 7");
+            Worksheet sheet = workbook.newWorksheet("Cards");
+            sheet.value(0, 0, "IMSI");
+            sheet.value(1, 0, IMSI);
+            sheet.value(2, 0, "Total: 1");
+        }
+
+        assertThat(faults(read(bytes.toByteArray())))
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "line 3 of the sheet 'Cards': this row is no card; remove it from the file, or correct it: IMSI has");
     }
 
     @Test

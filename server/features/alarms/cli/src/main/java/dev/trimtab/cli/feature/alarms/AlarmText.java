@@ -4,6 +4,7 @@ import dev.trimtab.cli.text.Lines;
 import dev.trimtab.cli.text.Plain;
 import dev.trimtab.contract.alarms.AlarmDto;
 import dev.trimtab.contract.alarms.AlarmsDto;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ final class AlarmText {
                     alarm.id(),
                     alarm.type(),
                     alarm.resource(),
-                    alarm.raised(),
+                    time(alarm.raised()),
                     state(alarm));
             alarm.beneath().stream()
                     .limit(BENEATH_MAX)
@@ -69,7 +70,11 @@ final class AlarmText {
         };
         return state
                 + Plain.part(", on the shelf {}", alarm.shelf())
-                + Plain.part(", shelved until {}", alarm.shelvedUntil())
+                + Plain.part(", shelved until {}", time(alarm.shelvedUntil()))
                 + Plain.part(" ({})", alarm.note());
+    }
+
+    private static String time(@Nullable Instant time) {
+        return Plain.of(time).replace('T', ' ').replace("Z", " UTC");
     }
 }

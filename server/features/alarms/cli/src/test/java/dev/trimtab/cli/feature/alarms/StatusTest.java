@@ -61,6 +61,12 @@ class StatusTest {
     }
 
     @Test
+    void timesAreForPeople() {
+        assertThat(status("{\"fresh\": true, \"alarms\": [" + ALARM + "]}", "").out())
+                .contains("since 2026-12-27 10:00:00 UTC");
+    }
+
+    @Test
     void aListThatIsNotFreshIsNoVerdict() {
         CommandRun run = status("{\"fresh\": false, \"unchecked\": [\"The check of rules is late.\"]}", "");
 
