@@ -157,7 +157,7 @@ it('says why a device cannot connect, and leads to what mends it', async () => {
   await checks(page).getByText('Neither its SIM card nor the core has keys').waitFor();
   await look(portal, page, 'the checks of a device');
 
-  await checks(page).getByRole('link', { name: 'Mend: Keys' }).click();
+  await checks(page).getByRole('link', { name: 'Fix this: Keys' }).click();
 
   await page.waitForURL(/sim-card/);
   await page.getByText('208930100000002').waitFor();

@@ -69,6 +69,29 @@ it('draws the site, with the health of each part and a link to it', async () => 
   await page.getByRole('region', { name: 'Top users' }).getByText('Not known').waitFor();
 });
 
+it('keeps the live state of what is committed while there is a draft', async () => {
+  const SITE = '/site[site-id=berlin]';
+  const value = { 'small-cell': [{ 'small-cell-id': 'hall', description: 'Moved' }] };
+  const { id } = await portal.request('POST', '/api/v1/change-sets', {});
+  await portal.request('POST', `/api/v1/change-sets/${id}/operations`, {
+    operations: [{ operation: 'update', target: 'works', path: SITE, value }],
+  });
+  const page = await portal.signedIn(`targets/works?path=${SITE}`);
+  const changed = page.getByText('changed by you, not committed');
+  await changed.waitFor();
+  const picture = page.getByRole('region', { name: 'Network' });
+  const slice = picture.getByRole('link', { name: /^video Slice/ });
+  await slice.getByText('waiting for a connection').waitFor(); // the radio is still stopped
+  const cut = picture.locator('tt-pill').evaluateAll(pills => pills.filter(pill => pill.scrollWidth > pill.clientWidth).length);
+  assert.equal(await cut, 0);
+  await portal.picture(page, 'picture with a draft');
+
+  await slice.click();
+  await page.getByRole('region', { name: 'Top users' }).waitFor();
+  await shows(page, 'Core', 'in effect');
+  assert.equal(await changed.count(), 0);
+});
+
 it('shows on the first page what is not measured, and counts a shared user plane once', async () => {
   const TELEMETRY = '/api/v1/targets/system/data?path=/system/telemetry';
   const page = await portal.signedIn('');

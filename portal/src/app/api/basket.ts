@@ -23,6 +23,11 @@ export class Basket {
     params: () => (this.count() ? { id: this.id()!, changes: this.changes() } : undefined),
     loader: ({ params, abortSignal }) => this.api.review(params.id, abortSignal),
   });
+  /** The edits of the review; where it has none to give, the changes as they were typed. */
+  readonly edits = computed<Pick<Change, 'target' | 'path' | 'before'>[]>(() => {
+    const review = this.review.hasValue() ? this.review.value() : undefined;
+    return review && (review.valid || review.edits.length) ? review.edits : this.changes();
+  });
   /** What a request for data needs to see these changes; another object after each edit, so that pages read again. */
   readonly view = computed<Query>(() => (this.content().length ? { 'change-set': this.current()! } : {}));
 

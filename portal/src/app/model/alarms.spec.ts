@@ -15,7 +15,7 @@ it('says that all is well only if the list is empty and fresh', () => {
     [{ waiting: undefined }, 'Checking'],
     [{ hasFailed: true }, 'Not everything could be checked'],
     [{ alarms: { ...EMPTY, fresh: false } }, 'Not everything could be checked'],
-    [{ alarms: { ...EMPTY, well: false, total: 1, counts: { ...NONE, closed: 1 } } }, 'No open alarms'],
+    [{ alarms: { ...EMPTY, well: false, total: 1, counts: { ...NONE, closed: 1 } } }, 'No open alarms, but a closed one has not cleared'],
     [{ alarms: { ...EMPTY, well: false, backendsNotInSync: 2 } }, '2 backends are not in sync'],
     [{ alarms: { ...EMPTY, total: 1, counts: { ...NONE, warning: 1 } } }, 'One alarm'],
     [{ alarms: { ...EMPTY, total: 3, counts: { ...NONE, major: 2, minor: 1 } }, waiting: 1 }, '3 alarms, and one thing waits for you'],

@@ -84,5 +84,7 @@ export function verdict({ isConnected, alarms, waiting, hasFailed }: Knowledge):
   if (!alarms) return not('Nothing waits for you');
   if (alarms.well) return { text: 'All is well', isWell: true };
   const behind = alarms.backendsNotInSync;
-  return not(behind ? `${behind === 1 ? 'One backend is' : `${behind} backends are`} not in sync` : 'No open alarms');
+  if (behind) return not(`${behind === 1 ? 'One backend is' : `${behind} backends are`} not in sync`);
+  const closed = alarms.counts['closed'];
+  return not(`No open alarms${closed ? `, but ${closed === 1 ? 'a closed one has' : `${closed} closed ones have`} not cleared` : ''}`);
 }

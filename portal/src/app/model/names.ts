@@ -7,6 +7,9 @@ const CAPITALS = new Set(
   '4g 5g acl api apn arp as bfd bgp cpu dhcp dn dns dnn dscp gnb gnmi grpc http https iccid icmp id imei imsi ip ipv4 ipv6 isis lacp ldp lldp lte mac mbr mcc mnc mpls mtu nat ntp ospf pci pdb pdu pelr plmn prb qci qos ran sd sim slo snmp ssh sst tac tcp tls ttl udp ue upf uri url vlan vpn vrf'.split(' '),
 );
 
+/** Names with a capital inside. */
+const SPELLINGS = new Map([['pagerduty', 'PagerDuty']]);
+
 export function isAbbreviation(word: string): boolean {
   return CAPITALS.has(word.toLowerCase());
 }
@@ -16,7 +19,7 @@ export function label(name: string): string {
   const words = withoutModule(name)
     .split(/[-_.\s]+|(?<=[a-z])(?=[A-Z])/)
     .filter(Boolean)
-    .map(word => (isAbbreviation(word) ? word.toUpperCase() : word.toLowerCase()));
+    .map(word => (isAbbreviation(word) ? word.toUpperCase() : (SPELLINGS.get(word) ?? word.toLowerCase())));
   const text = words.join(' ');
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -1,7 +1,7 @@
 import { Graph, layout } from '@dagrejs/dagre';
 import { Line } from '../model/picture';
 
-const BOX = { width: 176, height: 74 };
+const BOX = { width: 184, height: 84 };
 const SMALL_BOX = { width: 172, height: 44 };
 
 export interface Area {

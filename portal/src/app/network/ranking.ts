@@ -39,6 +39,9 @@ type Entry = Record<string, unknown>;
         } @empty {
           <p class="soft">Not known: no member has a measurement.</p>
         }
+        @if (found.rows.length && found.unmeasured) {
+          <p class="soft">{{ found.unmeasured === 1 ? 'One other has' : found.unmeasured + ' others have' }} no measurement.</p>
+        }
         @if (found.isCut) {
           <p class="soft">Members with lower values may be missing.</p>
         }
@@ -90,7 +93,8 @@ export class Ranking {
   });
   protected readonly top = resource({
     params: () => (this.members.hasValue() ? this.members.value() : undefined),
-    loader: async ({ params: members, abortSignal }) => (members.length ? this.rank(members, abortSignal) : { rows: [], isCut: false }),
+    loader: async ({ params: members, abortSignal }) =>
+      members.length ? this.rank(members, abortSignal) : { rows: [], unmeasured: 0, isCut: false },
   });
   protected readonly shown = latest(this.top, () => this.target() + formatPath(this.path()));
 
@@ -116,11 +120,12 @@ export class Ranking {
     const query = { content: 'all', fields, filter: `${by} >= 0`, sort: `-${by}`, limit: LOOKED_AT_MAX };
     const { entries, next } = await this.api.list<Entry>(target, list, query, signal);
     const wanted = new Set(members.map(formatPath));
-    const rows = entries
+    const measured = entries
       .map(entry => ({ entry, path: entryOf(list, keysOf(schema), entry), value: Number(valueAt(entry, by)) }))
-      .filter(({ path }) => wanted.has(formatPath(path)))
+      .filter(({ path }) => wanted.has(formatPath(path)));
+    const rows = measured
       .slice(0, SHOWN_MAX)
       .map(({ entry, path, value }) => ({ path, value, title: entryTitle(entry, path.at(-1)!.keys), text: shown(value, leaf) }));
-    return { rows, isCut: !!next && rows.length < SHOWN_MAX };
+    return { rows, unmeasured: next ? 0 : wanted.size - measured.length, isCut: !!next && rows.length < SHOWN_MAX };
   }
 }

@@ -21,16 +21,21 @@ export class ChangeTitle {
   });
   protected readonly text = computed(() => {
     const { comment, targets } = this.whole.hasValue() ? this.whole.value() : this.transaction();
-    const edits = editsOf(targets);
-    const objects = edits.map(({ target, path }) => (path === '/' ? nameOf(target) : named(target, parsePath(path)).name));
-    const [first, ...others] = new Set(edits.length ? objects : targets.map(({ target }) => nameOf(target)));
-    const more = others.length > 1 ? `${others.length} more` : others[0];
-    return comment || `${first ?? 'Settings'}${more ? ` and ${more}` : ''} ${verb(edits)}`;
+    const parts = [...Map.groupBy(editsOf(targets), verb)].map(([done, edits]) => `${listed(edits.map(objectOf))} ${done}`);
+    return comment || parts.join(', ') || `${listed(targets.map(({ target }) => nameOf(target)))} changed`;
   });
 }
 
-function verb(edits: Edit[]): string {
-  const areOfEntries = edits.length > 0 && edits.every(({ path }) => isEntry(parsePath(path)));
-  if (areOfEntries && edits.every(({ before }) => before === undefined)) return 'added';
-  return areOfEntries && edits.every(({ after }) => after === undefined) ? 'deleted' : 'changed';
+function objectOf({ target, path }: Edit): string {
+  return path === '/' ? nameOf(target) : named(target, parsePath(path)).name;
+}
+
+function listed(names: string[]): string {
+  const [first = 'Settings', ...others] = new Set(names);
+  return others.length ? `${first} and ${others.length > 1 ? `${others.length} more` : others[0]}` : first;
+}
+
+function verb({ path, before, after }: Edit): string {
+  if (!isEntry(parsePath(path))) return 'changed';
+  return before === undefined ? 'added' : after === undefined ? 'deleted' : 'changed';
 }

@@ -1,9 +1,13 @@
-import { Component, computed, input } from '@angular/core';
+import { Component, computed, inject, input, resource } from '@angular/core';
+import { Schemas } from '../api/schemas';
 import type { Warned } from '../model/api-types';
 import { named } from '../model/objects';
-import { parsePath } from '../model/path';
+import { objectAround, parsePath, schemaPath } from '../model/path';
+import { readable } from '../model/values';
 
 const SHOWN_MAX = 20;
+/** Each kind of object is a request. More are named without their hints. */
+const KINDS_MAX = 20;
 
 /** The warnings of a change that is not committed yet, and the values that it leaves without effect. Nothing where there are none. */
 @Component({
@@ -16,7 +20,7 @@ const SHOWN_MAX = 20;
           <h2>Warnings</h2>
           <ul>
             @for (warning of of().warnings; track $index) {
-              <li>{{ warning }}</li>
+              <li>{{ readable(warning) }}</li>
             }
           </ul>
           <ng-content />
@@ -24,7 +28,7 @@ const SHOWN_MAX = 20;
         @if (reasons().length) {
           <h2>Will not be in effect</h2>
           @for (group of reasons(); track group.reason) {
-            <p>{{ group.reason }}</p>
+            <p>{{ readable(group.reason) }}</p>
             <ul>
               @for (one of group.values; track $index) {
                 <li>
@@ -62,18 +66,34 @@ const SHOWN_MAX = 20;
   `,
 })
 export class WarningsNote {
+  private readonly schemas = inject(Schemas);
   /** The answer to a dry run, a review or a change request. */
   readonly of = input.required<Warned>();
 
+  protected readonly readable = readable;
+
+  private readonly known = resource({
+    params: () => this.of()['not-in-effect'],
+    loader: async ({ params }) => {
+      const kinds = [...Map.groupBy(params, kind)].slice(0, KINDS_MAX).map(async ([key, [{ target, path }]]) => {
+        return [key, await this.schemas.at(target, objectAround(parsePath(path))).catch(() => undefined)] as const;
+      });
+      return new Map(await Promise.all(kinds));
+    },
+  });
   protected readonly reasons = computed(() =>
     [...Map.groupBy(this.of()['not-in-effect'] ?? [], one => one.reason)].map(([reason, all]) => ({
       reason,
       more: all.length - SHOWN_MAX,
       values: all.slice(0, SHOWN_MAX).map(({ target, path, enforced }) => {
-        const place = named(target, parsePath(path));
-        return { ...place, rest: (place.leaf && `, ${place.leaf}`) + (enforced ? `: ${enforced}` : '') };
+        const place = named(target, parsePath(path), this.known.value()?.get(kind({ target, path })));
+        return { ...place, rest: (place.leaf && `, ${place.leaf}`) + (enforced ? `. Enforced instead: ${readable(enforced)}` : '') };
       }),
     })),
   );
   readonly count = computed(() => (this.of().warnings?.length ?? 0) + this.reasons().length);
+}
+
+function kind({ target, path }: { target: string; path: string }): string {
+  return `${target} ${schemaPath(objectAround(parsePath(path)))}`;
 }

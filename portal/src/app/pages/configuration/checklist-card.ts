@@ -42,7 +42,13 @@ const WORDS: Record<Finding['result'] | 'passed', { tone: Tone; text: string }> 
               <tt-pill [tone]="row.word.tone">{{ row.word.text }}</tt-pill>
               {{ row.text }}
               @if (row.mend; as mend) {
-                <a class="button" [routerLink]="['/targets', target()]" [queryParams]="{ path: mend }">Mend: {{ row.title }}</a>
+                <a
+                  class="button"
+                  [routerLink]="['/targets', target()]"
+                  [queryParams]="{ path: mend }"
+                  [attr.aria-label]="'Fix this: ' + row.title"
+                  >Fix this</a
+                >
               }
             </dd>
           }

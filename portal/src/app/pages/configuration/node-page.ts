@@ -79,10 +79,12 @@ export class NodePage {
   protected readonly mayEdit = computed(() => this.write() !== 'none' && !this.view.revision() && !isState(this.schema()) && this.layout().parts.length > 0);
   protected readonly hasSetup = computed(() => this.write() === 'all' && !!this.schema()['x-hint']?.setup);
   protected readonly mayDelete = computed(() => this.mayEdit() && this.write() === 'all');
-  private readonly isInsideChange = computed(() => this.basket.changes().some(change => change.target === this.target() && contains(parsePath(change.path), this.path())));
-  protected readonly isChanged = computed(() => !this.view.revision() && this.path().length > 0 && (this.basket.touches(this.target(), this.path()) || this.isInsideChange()));
-  /** Whether the page shows what is committed now: neither the past nor the user's changes are in effect. */
-  protected readonly isPresent = computed(() => !this.view.revision() && !this.isChanged());
+  /** The user's edits at, above or below this place. */
+  private readonly edits = computed(() => this.basket.edits().filter(({ target, path }) => target === this.target() && (contains(parsePath(path), this.path()) || contains(this.path(), parsePath(path)))));
+  private readonly isNew = computed(() => this.path().length > 0 && this.edits().some(({ path, before }) => before === undefined && contains(parsePath(path), this.path())));
+  protected readonly isChanged = computed(() => !this.view.revision() && this.path().length > 0 && (this.basket.touches(this.target(), this.path()) || this.edits().length > 0));
+  /** Whether the place has live state: it is neither of the past, nor only in the user's changes. */
+  protected readonly isPresent = computed(() => !this.view.revision() && !this.isNew());
   protected readonly remarks = remarksAbout(this.target, this.path);
   protected readonly editQuery = computed(() => ({ path: formatPath(this.path()) }));
   protected readonly copyQuery = computed(() => ({ path: formatPath(child(this.path().slice(0, -1), this.path().at(-1)?.name ?? '')), from: formatPath(this.path()) }));

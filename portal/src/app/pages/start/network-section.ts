@@ -2,6 +2,7 @@ import { Component, computed, input } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { Kind } from '../../api/overview';
 import { tally } from '../../model/health';
+import { plural } from '../../model/names';
 import { Figures } from '../../network/figures';
 import { Shares } from '../../network/shares';
 import { Pill } from '../../ui/pill';
@@ -35,6 +36,12 @@ import { syncWord } from '../../ui/sync';
                 <tt-pill [tone]="word(target.sync).tone">{{ word(target.sync).text }}</tt-pill>
               }
             </div>
+            @if (target.sync === 'not-verified') {
+              <p class="soft small">
+                The configuration was sent, but not every system can confirm it.
+                <a [routerLink]="['/targets', target.name, 'backend']">See which</a>
+              </p>
+            }
             @if (!isBlank(target)) {
               <tt-figures [figures]="target.figures" [target]="target.name" />
             }
@@ -105,7 +112,7 @@ export class NetworkSection {
   private readonly named = computed(() =>
     this.kinds().map(kind => ({
       ...kind,
-      name: kind.name ?? `Model \u201c${kind.model}\u201d`,
+      name: kind.name ?? plural(kind.model),
       shares: Object.entries(kind.sync).map(([sync, count]) => ({
         ...syncWord(sync),
         ...(sync === 'none' && { text: 'without a backend' }),

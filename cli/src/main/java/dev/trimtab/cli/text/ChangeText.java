@@ -132,7 +132,7 @@ public final class ChangeText {
                                     "! {} {}{}",
                                     one.target(),
                                     one.path(),
-                                    Plain.part(": {}", one.enforced()))));
+                                    Plain.part(", enforced instead: {}", one.enforced()))));
                     if (all.size() > INEFFECTIVE_SHOWN) {
                         lines.add(Line.of(
                                 Kind.OTHER,

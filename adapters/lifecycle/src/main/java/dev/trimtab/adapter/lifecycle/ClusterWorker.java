@@ -129,7 +129,10 @@ final class ClusterWorker {
             }
             return wanted == null ? Observation.NONE : converge(wanted);
         } catch (BackendException e) {
-            return Observation.failed(e);
+            // Only its manager knows whether a cluster of Fleet is online.
+            return wanted != null && wanted.destination().fleet() != null
+                    ? new Observation(Observation.Connection.UNKNOWN, null, e, Map.of())
+                    : Observation.failed(e);
         } catch (RuntimeException e) {
             if (!Thread.currentThread().isInterrupted()) {
                 log.atError().setCause(e).addKeyValue("cluster", name).log("pass failed");

@@ -205,7 +205,7 @@ final class FleetDeploymentTest {
 
         adapter.expect(
                 "/cluster[name=edge-01]/state",
-                "connection=offline",
+                "connection=unknown",
                 "observed=" + String.valueOf(observed).replace("\"", ""));
         adapter.expectOn("edge-01", "health=unknown", "running-version=1.0.0");
     }
