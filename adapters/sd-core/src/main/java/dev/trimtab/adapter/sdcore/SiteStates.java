@@ -95,6 +95,8 @@ final class SiteStates {
                 if (isOutside(subscriber, subnets.getOrDefault(id, Set.of()))) {
                     seen.put("trimtab-subscribers:outside-domain", true);
                 }
+            } else if (!device.has("sim-card")) {
+                entry.putObject("state").put("connected", "No");
             }
         }
     }

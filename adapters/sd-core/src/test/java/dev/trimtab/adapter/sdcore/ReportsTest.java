@@ -82,6 +82,13 @@ class ReportsTest {
     }
 
     @Test
+    void aDeviceWithoutACardIsNotConnected() {
+        client.update("/site[site-id=berlin]/device[device-id=bare]", "{\"description\": \"no card\"}");
+
+        awaitLeaf("/site[site-id=berlin]/device[device-id=bare]/state/connected", "\"No\"");
+    }
+
+    @Test
     void nobodyIsSaidToBeConnectedWhileTheCoreIsDown() {
         core.connect(STRANGER, "10.250.0.9");
         awaitLeaf(UNKNOWN + "/connected", "\"Yes\"");
