@@ -122,12 +122,16 @@ class ProviderTokenTest {
         JsonNode own = server.sendWith("Bearer " + sessions.getFirst(), "GET", "/api/v1/sessions", "")
                 .body();
         assertThat(own.findValuesAsText("kind")).containsExactly("provider", "provider");
-        assertThat(own.at("/sessions/0/current").asBoolean()).isTrue();
+        JsonNode current = own.path("sessions")
+                .valueStream()
+                .filter(one -> one.path("current").asBoolean())
+                .findFirst()
+                .orElseThrow();
 
         server.sendWith(
                 "Bearer " + sessions.getLast(),
                 "DELETE",
-                "/api/v1/sessions/" + own.at("/sessions/0/id").asText(),
+                "/api/v1/sessions/" + current.path("id").asText(),
                 "");
         assertThat(sessions.stream().map(ProviderTokenTest::rest)).containsExactly(401, 200);
 
