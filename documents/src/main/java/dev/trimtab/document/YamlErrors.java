@@ -37,7 +37,7 @@ final class YamlErrors {
 
     /** What the scanner has found may be a part of a secret. */
     private static String withoutText(String problem) {
-        return problem.replaceFirst("(?s), but found.*|(?<=unknown escape character).*", "");
+        return problem.replaceFirst("(?s), but found(?! ').*|(?<=unknown escape character).*", "");
     }
 
     private static String cause(String problem, String context, int begun, String line, Mark mark) {

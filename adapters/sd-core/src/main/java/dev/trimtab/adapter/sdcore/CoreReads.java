@@ -19,7 +19,7 @@ final class CoreReads {
         try {
             return http.send("GET", uri, null);
         } catch (BackendUnavailableException e) {
-            if (e.reason().strip().endsWith(" answered 500:")) {
+            if (e.reason().strip().endsWith(" answered 500")) {
                 throw new BackendRefusedException(uri + " answered 500 without a reason. " + UNREADABLE);
             }
             throw e;

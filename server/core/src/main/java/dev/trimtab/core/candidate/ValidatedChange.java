@@ -68,7 +68,9 @@ record ValidatedChange(
 
     /** A reference that is as it was has lost its instance by this change, unless a neighbour in its path's condition has changed. */
     private static Violation ofDeletion(Violation violation, ServedModel served, DataTreeCandidateTip tip) {
-        if (!"instance-required".equals(violation.appTag()) || violation.value() == null) {
+        if (!"instance-required".equals(violation.appTag())
+                || violation.value() == null
+                || violation.message().endsWith("is not set")) {
             return violation;
         }
         boolean hasCondition = violation.message().contains("current()");

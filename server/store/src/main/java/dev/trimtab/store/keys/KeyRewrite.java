@@ -127,7 +127,7 @@ public final class KeyRewrite implements Controller {
         if (!problem.isEmpty() && !problem.equals(keyFileProblem)) {
             log.atWarn().addKeyValue("reason", problem).log("the key file cannot be used");
         } else if (!before.equals(keyring.wrapper().id())) {
-            log.atInfo().addKeyValue("key", keyring.wrapper().id()).log("the new key file is in use");
+            log.atInfo().addKeyValue("key-id", keyring.wrapper().id()).log("the new key file is in use");
         }
         keyFileProblem = problem;
     }
