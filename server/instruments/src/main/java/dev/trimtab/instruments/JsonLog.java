@@ -27,7 +27,7 @@ public final class JsonLog extends EcsEncoder {
     static final Set<String> WITHOUT_VALUES = Set.of("""
             adapter address alarm byte bytes cause certificate cluster commit controller core count dependency differences edge
             failures file first folder former from index instance issuer kept key-id kind leaves loop member model ms owner part path
-            plugin port principal processor-percent processors reference release repository revision segment stage
+            plugin port principal processor-percent processors reference release repository revision segment slice stage
             system target targets term tls to transaction user version workflow""".split("\\s+"));
 
     private static final Pattern OF_THE_PLATFORM =

@@ -64,8 +64,8 @@ final class ForeignSlices {
     /** Names a slice that is in the way, for administrators. */
     static void log(ObjectKey foreign, WantedObject own) {
         log.atWarn()
-                .addKeyValue("slice", Kinds.uri(foreign))
-                .addKeyValue("clashesWith", own.key().name())
+                .addKeyValue("address", Kinds.uri(foreign))
+                .addKeyValue("slice", own.key().name())
                 .log("a foreign slice is in the way; a target may own it at another address of this core");
     }
 
