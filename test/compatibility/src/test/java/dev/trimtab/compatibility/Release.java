@@ -24,7 +24,10 @@ enum Release {
     /** 0.4.0, which has format 4 too. */
     VERSION_0_4_0("3f68d481", 2),
     /** On the way to 0.5.0. */
-    FORMAT_5("497addd4", 3);
+    FORMAT_5("497addd4", 3),
+
+    /** Likewise. Its key file and its signing key were changed. */
+    FORMAT_6("6caf12a4", 4);
 
     private static final int BLOCK_BYTES = 1 << 16;
 

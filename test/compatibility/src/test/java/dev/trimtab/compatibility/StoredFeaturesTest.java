@@ -19,7 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code record-features.sh} has left still works. The tests of one source share a server, and each changes its own part. */
 @ParameterizedClass(name = "{0}, {1}")
-@CsvSource({"VERSION_0_4_0, FOLDER", "VERSION_0_4_0, BACKUP", "VERSION_0_4_0, MEMBER", "FORMAT_5, FOLDER"})
+@CsvSource({
+    "VERSION_0_4_0, FOLDER",
+    "VERSION_0_4_0, BACKUP",
+    "VERSION_0_4_0, MEMBER",
+    "FORMAT_5, FOLDER",
+    "FORMAT_6, FOLDER"
+})
 @SuppressWarnings("NullAway.Init") // open() sets the static fields
 @Needs("netconfd")
 class StoredFeaturesTest {
