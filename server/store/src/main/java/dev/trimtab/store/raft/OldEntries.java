@@ -24,10 +24,14 @@ record OldEntries(ClusterSettings cluster, Membership membership, DataFolder dat
 
     /** See {@link ReplicatedLog#finishDeleting}. */
     boolean finishDeleting(long index) throws IOException {
-        if (machine.snapshotIndex() <= index || machine.isSending() || Files.exists(membership.seed(data))) {
+        if (machine.snapshotIndex() <= index || Files.exists(membership.seed(data))) {
             return false;
         }
-        machine.getStateMachineStorage().deleteUpTo(index);
-        return new RatisLogFiles(membership, data).firstIndexes().floor(index) == null;
+        Snapshots snapshots = machine.getStateMachineStorage();
+        if (!machine.isSending()) {
+            snapshots.deleteUpTo(index);
+        }
+        return snapshots.oldestIndex() > index
+                && new RatisLogFiles(membership, data).firstIndexes().floor(index) == null;
     }
 }

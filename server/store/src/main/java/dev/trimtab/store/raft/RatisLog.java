@@ -218,6 +218,11 @@ final class RatisLog implements ReplicatedLog {
     }
 
     @Override
+    public boolean isSendingSnapshot() {
+        return member.oldEntries().machine().isSending();
+    }
+
+    @Override
     public void copyKeyring() throws IOException {
         member.snapshots().copyKeyring();
     }

@@ -5,16 +5,22 @@ import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.engine.failure.Failure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** What a change of the data key needs of the store's own files: the history, the log and its snapshots. Thread-safe. */
 public final class Reencryption implements KeyLog {
     private static final int CLUSTER_VERSION = 4;
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    /** Ratis may leave a request for a snapshot without an answer. */
+    private static final Duration UNANSWERED = Duration.ofSeconds(30);
 
     private final ReplicatedLog log;
     private final Replica replica;
     private final DiskSpace space;
     private CompletableFuture<Void> compaction = CompletableFuture.completedFuture(null);
+    private long compactedAt = System.nanoTime() - UNANSWERED.toNanos();
 
     Reencryption(ReplicatedLog log, Replica replica, DiskSpace space) {
         this.log = log;
@@ -74,8 +80,10 @@ public final class Reencryption implements KeyLog {
         if (log.finishDeleting(index)) {
             return true;
         }
-        if (compaction.isDone()) {
+        long since = System.nanoTime() - compactedAt;
+        if (since > (compaction.isDone() ? PAUSE : UNANSWERED).toNanos() && !log.isSendingSnapshot()) {
             compaction = log.compact();
+            compactedAt = System.nanoTime();
         }
         return false;
     }

@@ -38,6 +38,11 @@ interface ReplicatedLog extends AutoCloseable {
     /** Deletes what has become superfluous up to {@code index}, and tells whether no file of the log and no snapshot is left from that time. */
     boolean finishDeleting(long index) throws IOException;
 
+    /** Whether a member is sent a snapshot. Further ones would push that one out before it has arrived. */
+    default boolean isSendingSnapshot() {
+        return false;
+    }
+
     /** Updates the copies of the keyring in snapshots. */
     default void copyKeyring() throws IOException {}
 

@@ -79,6 +79,12 @@ final class Snapshots implements StateMachineStorage {
         return all.isEmpty() ? -1 : all.lastKey().getIndex();
     }
 
+    /** The same of the oldest one. */
+    long oldestIndex() throws IOException {
+        NavigableMap<TermIndex, Path> all = all();
+        return all.isEmpty() ? -1 : all.firstKey().getIndex();
+    }
+
     /** Reads the newest snapshot into the state; empty if there is none. */
     Optional<TermIndex> load() throws IOException {
         NavigableMap<TermIndex, Path> all = all();
