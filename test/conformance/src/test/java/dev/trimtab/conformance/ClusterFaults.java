@@ -85,11 +85,11 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
                 awaitStatus(http, node, "GET", "/api/v1/me", token, 200);
             }
         }
-        await().atMost(SETTLED.multipliedBy(2))
+        load.throttleWhile(() -> await().atMost(SETTLED.multipliedBy(2))
                 .until(() -> faulty.untilAnswered(
                                 cluster.nodes(), clients -> clients.rest("GET", "/api/v1/keys", "", ""))
                         .path("older-data-keys")
-                        .isEmpty());
+                        .isEmpty()));
         for (int node : cluster.nodes()) {
             assertThat(old.in(faulty.data(node)))
                     .as("files of node %d with the old key", node)

@@ -199,7 +199,8 @@ final class RatisLog implements ReplicatedLog {
     /** One file's worth of bytes, and then as many entries as a member keeps for others that are behind. */
     @Override
     public void fill() throws IOException {
-        var filler = new StoreOperation.Filler(settings.bounds().operationBytesMax());
+        var filler = new StoreOperation.Filler(Math.clamp(
+                member.oldEntries().fileBytes() / 2, 2, settings.bounds().operationBytesMax()));
         for (long left = member.oldEntries().fileBytes(); left >= -filler.bytes(); left -= filler.bytes()) {
             propose(filler);
         }
