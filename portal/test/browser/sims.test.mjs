@@ -46,7 +46,8 @@ describe("a vendor's file", () => {
     await page.getByRole('link', { name: 'sim-001010000000101' }).waitFor();
 
     for (const format of ['CSV', 'XLSX']) {
-      const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: `Export ${format}` }).click()]);
+      await page.getByRole('button', { name: 'Export' }).click();
+      const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name: `As ${format}` }).click()]);
       const exported = readFileSync(await download.path());
       assert.ok(!exported.includes(K));
       await page.getByRole('link', { name: 'Paste rows' }).click();
