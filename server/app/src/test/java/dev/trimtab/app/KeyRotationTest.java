@@ -283,6 +283,10 @@ class KeyRotationTest {
                             .body()
                             .toString())
                     .contains("does not use that key");
+            assertThat(server.send("POST", KEYS + "/after-theft?new-key=" + id(before, "key-file"), "")
+                            .body()
+                            .toString())
+                    .contains("no new key");
             assertThat(server.send("POST", KEYS + "/nothing/rotate", "").status())
                     .isEqualTo(404);
             assertThat(server.send("POST", KEYS + "/data/rotate?at-once=true", "")
@@ -295,7 +299,7 @@ class KeyRotationTest {
             assertThat(server.send("POST", KEYS + "/after-theft?new-key=" + id(before, "key-file"), "")
                             .body()
                             .toString())
-                    .contains("an earlier key");
+                    .contains("no new key");
             JsonNode done = server.send(
                             "POST",
                             KEYS + "/after-theft?new-key="

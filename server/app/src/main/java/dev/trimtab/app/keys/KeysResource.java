@@ -131,10 +131,10 @@ record KeysResource(
         requireAdministrator(call);
         KeyWrapper file = local.data().keyring().wrapper();
         String wanted = call.query().text("new-key", "");
-        if (!wanted.equals(file.id())) {
+        if (!wanted.equals(file.id()) || file.ids().size() == 1) { // a new file has the stolen key too
             throw new Failure.FailedPrecondition(
                             (file.ids().contains(wanted)
-                                            ? "that is an earlier key of the key file"
+                                            ? "that is no new key of the key file"
                                             : "the server does not use that key")
                                     + ", so nothing was changed. Make a new key file after the theft, put it in place on every node, and give the id that the command printed")
                     .asException();
