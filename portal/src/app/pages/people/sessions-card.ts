@@ -32,8 +32,7 @@ const KINDS = { login: 'password', provider: 'identity provider', token: 'token'
             @for (one of list.value().sessions; track one.id) {
               <tr>
                 <td>
-                  <b>{{ one.user }}</b
-                  >{{ ' ' }}<span class="soft">by {{ kinds[one.kind] }} {{ one.name }}</span>
+                  <b>{{ one.user }}</b>{{ ' ' }}<span class="soft">by {{ kinds[one.kind] }} {{ one.name }}</span>
                 </td>
                 <td>
                   @if (one['last-used']; as time) {

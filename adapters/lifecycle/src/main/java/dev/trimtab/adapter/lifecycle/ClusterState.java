@@ -100,8 +100,7 @@ final class ClusterState {
     }
 
     /** Why the cluster is not in sync with a plan; null if it is. */
-    @Nullable
-    BackendException failure(ClusterPlan plan) {
+    @Nullable BackendException failure(ClusterPlan plan) {
         BackendException problem = observation.problem();
         if (problem != null) {
             return problem;

@@ -48,8 +48,7 @@ final class DestructiveEffects {
         source = backends;
     }
 
-    @Nullable
-    EffectSource source() {
+    @Nullable EffectSource source() {
         return source;
     }
 

@@ -278,8 +278,7 @@ public final class Changes {
     }
 
     /** The destructive effects of a valid change set; null for none. */
-    @Nullable
-    List<ApiEffectDto> effects(Principal principal, Preview preview) {
+    @Nullable List<ApiEffectDto> effects(Principal principal, Preview preview) {
         return TransactionJson.effects(transactions.previews().effects(principal, preview));
     }
 

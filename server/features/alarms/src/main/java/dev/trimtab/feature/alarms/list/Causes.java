@@ -34,8 +34,7 @@ final class Causes {
     }
 
     /** Null for one that has no known cause. */
-    @Nullable
-    AlarmId of(AlarmId id) {
+    @Nullable AlarmId of(AlarmId id) {
         AlarmId cause = ofEffects.get(id);
         if (cause == null && !(ofPlaces.isEmpty() && ofEffects.isEmpty())) {
             for (Path path = id.resource().path(); cause == null; path = path.parent()) {
