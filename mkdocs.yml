@@ -32,8 +32,8 @@ nav:
       - how-to/deploy.md
       - how-to/run-a-server.md
       - how-to/change-the-keys.md
-      - cluster.md
-      - upgrading.md
+      - how-to/run-a-cluster.md
+      - how-to/upgrade.md
       - how-to/manage-people.md
       - how-to/sign-in-with-keycloak.md
       - how-to/audit.md
@@ -41,13 +41,13 @@ nav:
       - runbooks.md
   - "How to: use it":
       - how-to/use-the-portal.md
-      - command-line.md
+      - how-to/use-the-command-line.md
       - how-to/change-many-objects.md
       - how-to/confirm-a-change.md
       - how-to/connect-a-device.md
       - how-to/operate-many-devices.md
-      - netconf.md
-      - sim-cards.md
+      - how-to/connect-a-netconf-device.md
+      - how-to/import-sim-cards.md
       - how-to/onboard-devices.md
       - how-to/create-slices.md
       - how-to/roll-out-a-change.md
@@ -61,49 +61,49 @@ nav:
       - how-to/write-a-workflow.md
       - how-to/generate-a-client.md
       - how-to/add-an-adapter.md
-      - how-to/add-a-feature.md
-      - how-to/add-an-endpoint.md
-      - how-to/add-a-page.md
-      - how-to/run-the-tests.md
+      - contributing/add-a-feature.md
+      - contributing/add-an-endpoint.md
+      - contributing/add-a-page.md
+      - contributing/run-the-tests.md
   - Concepts:
       - concepts/how-it-fits.md
       - concepts/refused-writes.md
-      - adapters.md
-      - credentials.md
-      - approvals.md
-      - destructive-changes.md
-      - alarms.md
-      - dials.md
-      - services.md
-      - ownership.md
-      - loops.md
-      - workflows.md
-      - rollouts.md
-      - actions.md
-      - gitops.md
-      - latching.md
+      - concepts/adapters.md
+      - concepts/credentials.md
+      - concepts/approvals.md
+      - concepts/destructive-changes.md
+      - concepts/alarms.md
+      - concepts/dials.md
+      - concepts/services.md
+      - concepts/ownership.md
+      - concepts/loops.md
+      - concepts/workflows.md
+      - concepts/rollouts.md
+      - concepts/actions.md
+      - concepts/gitops.md
+      - concepts/latching.md
       - ARCHITECTURE.md
   - "Reference: models and adapters":
-      - models.md
-      - sd-core.md
-      - slices.md
-      - lifecycle.md
-      - provisioning.md
-      - netbox.md
-      - git.md
+      - reference/models.md
+      - reference/sd-core.md
+      - reference/slices.md
+      - reference/lifecycle.md
+      - reference/provisioning.md
+      - reference/netbox.md
+      - reference/git.md
   - Reference:
       - reference/commands.md
       - reference/settings.md
-      - rest.md
-      - gnmi.md
-      - service-templates.md
-      - service-commands.md
-      - admission.md
-      - monitoring.md
-      - limits.md
-      - capacity.md
-      - performance.md
-      - conformance.md
-      - glossary.md
+      - reference/rest.md
+      - reference/gnmi.md
+      - reference/service-templates.md
+      - reference/service-commands.md
+      - reference/admission.md
+      - reference/monitoring.md
+      - reference/limits.md
+      - reference/capacity.md
+      - reference/performance.md
+      - reference/conformance.md
+      - reference/glossary.md
       - reference/decisions.md
       - changelog.md

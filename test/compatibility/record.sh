@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records what later releases must keep, by running a built checkout of a release: docs/upgrading.md.
+# Records what later releases must keep, by running a built checkout of a release: docs/how-to/upgrade.md.
 #
 #   test/compatibility/record.sh CHECKOUT NUMBER
 #
@@ -104,7 +104,7 @@ change_keys() {
 start_backends
 start_server
 format=$(cut -d ' ' -f 2 data/FORMAT)
-has_features=$(git -C "$release" ls-files docs/services.md) # since 0.4.0
+has_features=$(git -C "$release" ls-files docs/concepts/services.md) # since 0.4.0
 password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
 printf %s "$password" > admin-password
 add_user

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Removes the feature loops from a copy of the checkout, as docs/how-to/add-a-feature.md describes. The rest has to build and run without it.
+# Removes the feature loops from a copy of the checkout, as docs/contributing/add-a-feature.md describes. The rest has to build and run without it.
 set -euo pipefail
 home=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 work=$(mktemp -d)

@@ -37,7 +37,7 @@ define_check archive 'the archive and the installation' curl test/install/check.
 define_check packages 'the image, the Debian package and the SBOM that "archive" has made' .tools/bin/umoci test/install/artifacts.sh
 define_check clone 'the installation from a fresh clone' git 'test/install/check.sh --clone'
 define_check without-loops 'a copy of the checkout without the feature loops' git test/install/without-loops.sh
-define_check conformance-table 'docs/conformance.md is what the last whole run gave' python3 check_conformance_table
+define_check conformance-table 'docs/reference/conformance.md is what the last whole run gave' python3 check_conformance_table
 
 programs=(chromium shellcheck ruff mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes gnmic)
 install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# `./trimtab test`. Needs the variables and functions of ./trimtab. See docs/how-to/run-the-tests.md and ADR 111.
+# `./trimtab test`. Needs the variables and functions of ./trimtab. See docs/contributing/run-the-tests.md and ADR 111.
 
 # shellcheck source=test/runner/results.sh
 . "$home/test/runner/results.sh"

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154
 # Runs the Java tests, each module in one JVM, on the class path that the build has noted. Needs results.sh.
 
-# Tag expressions of JUnit; docs/how-to/run-the-tests.md says what the tags mean.
+# Tag expressions of JUnit; docs/contributing/run-the-tests.md says what the tags mean.
 usual_tests='!(integration | corpora | thorough)'
 quick_tests="!slow & $usual_tests"
 other_tests='(integration | corpora) & !thorough'

@@ -3,7 +3,7 @@ import { extensionRoutes } from './extensions';
 import { Frame } from './frame/frame';
 import { mustBeSignedIn } from './frame/must-be-signed-in';
 
-/** Every page is a chunk of its own, loaded when it is opened. See docs/how-to/add-a-page.md. */
+/** Every page is a chunk of its own, loaded when it is opened. See docs/contributing/add-a-page.md. */
 export const routes: Routes = [
   { path: 'login', title: 'Sign in', loadComponent: () => import('./pages/login/login').then(m => m.Login) },
   {

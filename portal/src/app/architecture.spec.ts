@@ -1,4 +1,4 @@
-// The borders between the portal's folders. See docs/how-to/add-a-page.md.
+// The borders between the portal's folders. See docs/contributing/add-a-page.md.
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path/posix';

@@ -1,4 +1,4 @@
-// How fast the portal is, for docs/performance.md. It measures, so it runs only when it is named: test/browser.sh speed
+// How fast the portal is, for docs/reference/performance.md. It measures, so it runs only when it is named: test/browser.sh speed
 import assert from 'node:assert/strict';
 import { afterEach, before, describe, it } from 'node:test';
 import { Portal } from './server.mjs';

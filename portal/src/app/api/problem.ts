@@ -16,7 +16,7 @@ interface Body {
   branch?: string;
 }
 
-/** Why a request failed, as the server says it (RFC 9457); `docs/rest.md` lists the types. */
+/** Why a request failed, as the server says it (RFC 9457); `docs/reference/rest.md` lists the types. */
 export class Problem extends Error {
   readonly type: string;
   readonly title: string;

@@ -5,7 +5,7 @@ import { SYSTEM } from '../api/targets';
 import type { HintIcon } from '../model/schema';
 import type { WaitingItem } from './waiting-item';
 
-/** What the folder of a model or of a feature adds to the portal. See docs/how-to/add-a-page.md. */
+/** What the folder of a model or of a feature adds to the portal. See docs/contributing/add-a-page.md. */
 export interface Extension {
   routes?: Routes;
   /** For the menu and the search. */

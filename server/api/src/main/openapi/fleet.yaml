@@ -1,4 +1,4 @@
-# Questions over many targets, and adding many. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Questions over many targets, and adding many. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/rows:
     get:

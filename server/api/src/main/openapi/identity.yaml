@@ -1,4 +1,4 @@
-# Sessions, accounts, rights and the audit log. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Sessions, accounts, rights and the audit log. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/login:
     get:

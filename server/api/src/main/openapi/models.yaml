@@ -1,4 +1,4 @@
-# Models and OpenAPI documents. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Models and OpenAPI documents. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/models:
     get:
@@ -250,7 +250,7 @@ components:
               implemented: {type: boolean, description: 'Whether the module has nodes; otherwise it is there to be imported from.'}
     NodeSchema:
       type: object
-      description: A JSON schema (2020-12) with members that begin with x-yang-. docs/rest.md lists them.
+      description: A JSON schema (2020-12) with members that begin with x-yang-. docs/reference/rest.md lists them.
       properties:
         title: {type: string, description: What people call the node.}
         x-hint: {$ref: '#/components/schemas/Hint'}

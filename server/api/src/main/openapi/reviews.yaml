@@ -1,4 +1,4 @@
-# Change sets, change requests and approvals. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Change sets, change requests and approvals. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/change-sets:
     get:

@@ -1,4 +1,4 @@
-# Health, version, cluster and backup. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Health, version, cluster and backup. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/backup:
     get:

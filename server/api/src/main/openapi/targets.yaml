@@ -1,4 +1,4 @@
-# Targets and their data, of whatever model. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Targets and their data, of whatever model. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/targets:
     get:

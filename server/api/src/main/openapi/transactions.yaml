@@ -1,4 +1,4 @@
-# Transactions, the past, and events. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Transactions, the past, and events. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/targets/{target}/diff:
     parameters: [{$ref: '#/components/parameters/target'}]
@@ -242,7 +242,7 @@ paths:
       responses:
         <<: *read
         '200':
-          description: Server-sent events, without an end. docs/rest.md lists them.
+          description: Server-sent events, without an end. docs/reference/rest.md lists them.
           content:
             text/event-stream: {schema: {type: string}}
         '429': {$ref: '#/components/responses/Throttled'}

@@ -1,4 +1,4 @@
-# Workflows and their instances. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Workflows and their instances. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/workflows:
     get:

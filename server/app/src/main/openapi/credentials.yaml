@@ -1,4 +1,4 @@
-# Tests of connections, and questions to NETCONF devices. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Tests of connections, and questions to NETCONF devices. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/targets/{target}/connection-test:
     parameters: [{$ref: '#/components/parameters/target'}]

@@ -1,4 +1,4 @@
-# The server's keys. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# The server's keys. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/keys:
     get:

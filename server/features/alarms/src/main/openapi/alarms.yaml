@@ -1,4 +1,4 @@
-# Alarms. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Alarms. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 tags:
   - {name: alarms, description: All that needs somebody.}
 

@@ -1,4 +1,4 @@
-# Files, plans, repositories and recovery. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Files, plans, repositories and recovery. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/export:
     post:

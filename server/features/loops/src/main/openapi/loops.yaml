@@ -1,4 +1,4 @@
-# Control loops. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Control loops. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 tags:
   - {name: loops, description: Programs that change settings inside guard rails.}
 

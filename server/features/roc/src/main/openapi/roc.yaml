@@ -1,4 +1,4 @@
-# The endpoints of Aether's ROC. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# The endpoints of Aether's ROC. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 tags:
   - {name: aether, description: What clients of Aether know.}
 

@@ -1,4 +1,4 @@
-# Rollouts. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Rollouts. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 tags:
   - {name: rollouts, description: 'New versions of a deployment, changes and templates, wave by wave.'}
 

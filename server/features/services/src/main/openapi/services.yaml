@@ -1,4 +1,4 @@
-# Services and their instances. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Services and their instances. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 tags:
   - {name: services, description: Models whose instances configure other targets.}
 

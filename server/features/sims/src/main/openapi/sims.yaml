@@ -1,4 +1,4 @@
-# Import of SIM cards. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Import of SIM cards. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 paths:
   /api/v1/targets/{target}/sims/import:
     parameters: [{$ref: '#/components/parameters/target'}]

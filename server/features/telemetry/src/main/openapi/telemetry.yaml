@@ -1,4 +1,4 @@
-# Metrics, dials and timelines. A fragment of the API; see docs/how-to/add-an-endpoint.md.
+# Metrics, dials and timelines. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 tags:
   - {name: telemetry, description: 'Measurements, metrics, and what monitoring systems ask.'}
 

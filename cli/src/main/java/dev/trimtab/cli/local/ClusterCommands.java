@@ -15,7 +15,7 @@ final class ClusterCommands {
     static Syntax cluster() {
         var cluster = new Syntax("cluster");
         cluster.describe("Creates a cluster of three or five nodes, changes it, and shows how it is.\n"
-                + "It needs a node's settings, and no login; see docs/cluster.md.");
+                + "It needs a node's settings, and no login; see docs/how-to/run-a-cluster.md.");
         cluster.spec().usageMessage().synopsisSubcommandLabel("COMMAND");
         issue(
                 verb(

@@ -8,7 +8,7 @@ import dev.trimtab.store.raft.Format1Migration;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** Brings a data folder of an earlier release to today's format, before its store is opened. See docs/upgrading.md. */
+/** Brings a data folder of an earlier release to today's format, before its store is opened. See docs/how-to/upgrade.md. */
 final class Upgrade {
     private Upgrade() {}
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The three rounds of docs/cluster.md. */
+/** The three rounds of docs/how-to/run-a-cluster.md. */
 @Tag("integration")
 class ClusterCaChangeTest {
     @TempDir

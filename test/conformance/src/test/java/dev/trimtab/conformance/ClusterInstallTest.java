@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/cluster.md in a shell, with one folder for each machine. */
+/** Runs the commands of docs/how-to/run-a-cluster.md in a shell, with one folder for each machine. */
 @Tag("integration")
 class ClusterInstallTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -46,7 +46,7 @@ class ClusterInstallTest {
     @Test
     void fiveStepsMakeAClusterOfThreeFromARunningNode() throws IOException {
         List<String> blocks = Pattern.compile("(?s)```sh\n(.*?)```")
-                .matcher(Files.readString(Program.HOME.resolve("docs/cluster.md")))
+                .matcher(Files.readString(Program.HOME.resolve("docs/how-to/run-a-cluster.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

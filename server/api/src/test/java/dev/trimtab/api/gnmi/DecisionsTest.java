@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What the server does where the documents are silent or contradict one another; docs/conformance.md tells it. */
+/** What the server does where the documents are silent or contradict one another; docs/reference/conformance.md tells it. */
 class DecisionsTest extends GnmiTest {
 
     @Test

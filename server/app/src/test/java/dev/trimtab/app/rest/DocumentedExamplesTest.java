@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever copies the examples of docs/rest.md into a shell, in their order, gets the answers that stand there. */
+/** Whoever copies the examples of docs/reference/rest.md into a shell, in their order, gets the answers that stand there. */
 @Needs(onPath = "curl")
 final class DocumentedExamplesTest {
-    private static final Path DOCUMENT = Path.of("../../docs/rest.md");
+    private static final Path DOCUMENT = Path.of("../../docs/reference/rest.md");
     /** Commands, and the JSON that may come right after them. */
     private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```sh\\n(.*?)^```\\n(?:```json\\n(.*?)^```\\n)?");
 

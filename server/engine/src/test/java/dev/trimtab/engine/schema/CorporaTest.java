@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class CorporaTest {
     private static final Path CORPORA = Path.of(System.getProperty("trimtab.corpora", "corpora"));
 
-    /** Modules of the corpus of which no model can be made, by what the load says of them; docs/models.md says it to people. */
+    /** Modules of the corpus of which no model can be made, by what the load says of them; docs/reference/models.md says it to people. */
     private static final Map<String, List<String>> REFUSED = Map.ofEntries(
             Map.entry(
                     "'import ieee802-dot1q-types' is not there",

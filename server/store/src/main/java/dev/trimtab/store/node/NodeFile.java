@@ -35,7 +35,7 @@ public final class NodeFile {
             CertifiedKey own,
             List<X509Certificate> trusted,
             FileKeys keys) {
-        return "The node file of one member of a Trimtab cluster. It is secret. See docs/cluster.md.\n"
+        return "The node file of one member of a Trimtab cluster. It is secret. See docs/how-to/run-a-cluster.md.\n"
                 + "address = " + address + "\n"
                 + "join = " + join.stream().map(NodeAddress::toString).collect(Collectors.joining(", ")) + "\n"
                 + pem(own)

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param adapters those that come with the program
  */
 public record Versions(String server, int dataFormat, List<Part> models, List<Part> adapters) {
-    /** The format of the data folder that this release writes; see docs/upgrading.md. */
+    /** The format of the data folder that this release writes; see docs/how-to/upgrade.md. */
     public static final int DATA_FORMAT = 6;
 
     private static final Properties BUILD = build();
