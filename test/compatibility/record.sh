@@ -104,7 +104,7 @@ change_keys() {
 start_backends
 start_server
 format=$(cut -d ' ' -f 2 data/FORMAT)
-has_features=$(git -C "$release" ls-files docs/concepts/services.md) # since 0.4.0
+has_features=$(git -C "$release" ls-files docs/services.md docs/concepts/services.md) # since 0.4.0
 password=$(sed -n 's/.*has the password \([^ ]*\) .*/\1/p' "$work/server.log")
 printf %s "$password" > admin-password
 add_user
