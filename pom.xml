@@ -56,6 +56,8 @@
     <module>adapters/netbox/simulator</module>
     <module>adapters/sd-core</module>
     <module>adapters/sd-core/simulator</module>
+    <module>adapters/open5gs</module>
+    <module>adapters/open5gs/simulator</module>
     <module>adapters/ocudu</module>
     <module>adapters/ocudu/simulator</module>
     <module>adapters/onos</module>
@@ -102,6 +104,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.13.4</junit.version>
+    <mongodb.version>5.15.0</mongodb.version>
     <kotlin.version>2.2.20</kotlin.version>
     <kotlinx-immutable.version>0.4.0</kotlinx-immutable.version>
     <logback.version>1.5.20</logback.version>
@@ -494,6 +497,11 @@
       </dependency>
       <dependency>
         <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-adapter-open5gs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-adapter-ocudu</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -525,6 +533,11 @@
       <dependency>
         <groupId>dev.trimtab</groupId>
         <artifactId>trimtab-simulator-sd-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.trimtab</groupId>
+        <artifactId>trimtab-simulator-open5gs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -667,6 +680,11 @@
         <groupId>org.apache.sshd</groupId>
         <artifactId>sshd-osgi</artifactId>
         <version>${sshd.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mongodb</groupId>
+        <artifactId>mongodb-driver-sync</artifactId>
+        <version>${mongodb.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.jgit</groupId>

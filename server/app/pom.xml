@@ -57,6 +57,11 @@
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>
+      <artifactId>trimtab-adapter-open5gs</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-adapter-ocudu</artifactId>
       <scope>runtime</scope>
     </dependency>

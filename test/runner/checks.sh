@@ -39,7 +39,7 @@ define_check clone 'the installation from a fresh clone' git 'test/install/check
 define_check without-loops 'a copy of the checkout without the feature loops' git test/install/without-loops.sh
 define_check conformance-table 'docs/reference/conformance.md is what the last whole run gave' python3 check_conformance_table
 
-programs=(chromium shellcheck ruff mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes gnmic)
+programs=(chromium shellcheck ruff mkdocs opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint config-repo prometheus helm umoci osmo-auc-gen netconfd netconf-testtool kubernetes mongod gnmic)
 install_programs() { test/tools/install.sh ${CI:+--require} "${programs[@]}"; }
 
 # Runs $@ without the JVM's optimising compiler, which costs more than it saves in a minute.

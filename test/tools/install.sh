@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs of others that the tests are run against, each at a fixed version, into .tools/ of this checkout.
 #
-#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs]
+#   test/tools/install.sh [--require] [gnmic] [opa] [pygnmi] [aiosmtpd] [buf] [redocly] [openapi-generator] [schemathesis] [yanglint] [chromium] [keycloak] [lemming] [shellcheck] [kubernetes] [config-repo] [netbox] [prometheus] [prom-label-proxy] [ruff] [helm] [umoci] [osmo-auc-gen] [netconfd] [netconf-testtool] [mkdocs] [mongod]
 #                                                                                            (no name: all of them)
 #
 # Every program is then found as .tools/bin/NAME; Python's modules by .tools/bin/python. A program that is there already, at its version,
@@ -30,6 +30,7 @@ HELM=4.2.0         # also goes into the image
 KUBERNETES=1.34.3  # with it, what the tests of lifecycle need:
 WITH_KUBERNETES="etcd=3.4.16 kubernetes-helm=$HELM crane=0.21.6 flux=2.8.8"
 NETBOX=4.7.3
+MONGODB=8.3.7      # the database of Open5GS
 OPENTOFU=1.11.5    # judges the Config Repo, with Debian's Ansible, Netplan, BIND and dnsmasq
 BUBBLEWRAP=0.11.1
 LABEL_PROXY=0.16.0
@@ -207,6 +208,14 @@ install_helm() {
         { cannot helm "micromamba did not install it, see $log"; return 1; }
     ln -sfn ../helm/bin/helm "$tools/bin/helm"
     runs helm "$tools/bin/helm" version
+}
+
+install_mongod() {
+    need mongod micromamba || return 1
+    logged micromamba create -y -p "$tools/mongodb" -c conda-forge "mongodb=$MONGODB" ||
+        { cannot mongod "micromamba did not install it, see $log"; return 1; }
+    ln -sfn ../mongodb/bin/mongod "$tools/bin/mongod"
+    runs mongod "$tools/bin/mongod" --version
 }
 
 # Unpacks the image. With it come bubblewrap, which runs the image, and systemd-analyze, which judges the unit.
@@ -409,6 +418,7 @@ version_of() {
         ruff) echo $RUFF ;;
         mkdocs) echo $MKDOCS ;;
         helm) echo $HELM ;;
+        mongod) echo $MONGODB ;;
         netconfd) echo $NETCONFD ;;
         netconf-testtool) echo $TESTTOOL ;;
         osmo-auc-gen) echo $OSMOCORE ;;
@@ -433,11 +443,11 @@ names=()
 for argument in "$@"; do
     case $argument in
         --require) require=yes ;;
-        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs) names+=("$argument") ;;
-        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs"; exit 2 ;;
+        gnmic | opa | pygnmi | aiosmtpd | buf | redocly | openapi-generator | schemathesis | yanglint | chromium | keycloak | lemming | shellcheck | netbox | config-repo | kubernetes | prometheus | prom-label-proxy | ruff | helm | umoci | osmo-auc-gen | netconfd | netconf-testtool | mkdocs | mongod) names+=("$argument") ;;
+        *) say "unknown program '$argument'; known: gnmic opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak lemming shellcheck netbox kubernetes prometheus prom-label-proxy ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod"; exit 2 ;;
     esac
 done
-[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs gnmic lemming prom-label-proxy)
+[ ${#names[@]} -gt 0 ] || names=(opa pygnmi aiosmtpd buf redocly openapi-generator schemathesis yanglint chromium keycloak shellcheck config-repo kubernetes netbox prometheus ruff helm umoci osmo-auc-gen netconfd netconf-testtool mkdocs mongod gnmic lemming prom-label-proxy)
 
 mkdir -p "$tools/bin" "$tools/stamps" || exit 1
 exec 9> "$tools/.lock"

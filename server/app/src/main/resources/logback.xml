@@ -12,6 +12,8 @@
   <logger name="org.apache.ratis.server.RaftServer$Division" level="${trimtab.raft.log.level:-OFF}"/>
   <!-- Why an SSH connection has failed is in the state of its target. -->
   <logger name="org.apache.sshd" level="ERROR"/>
+  <!-- Why a database cannot be reached is in the state of its target. The driver would log commands, with SIM keys, at DEBUG. -->
+  <logger name="org.mongodb" level="ERROR"/>
   <logger name="io.javalin" level="WARN"/>
   <!-- Why a start fails is said once, by the server. -->
   <logger name="io.javalin.Javalin" level="OFF"/>

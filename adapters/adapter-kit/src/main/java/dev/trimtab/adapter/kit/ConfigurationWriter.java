@@ -1,5 +1,11 @@
 package dev.trimtab.adapter.kit;
 
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.PathArgument;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
+import org.opendaylight.yangtools.yang.data.api.schema.SystemMapNode;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -29,18 +35,24 @@ import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
- * Makes JSON of the configurations of one target, one after the other, and of each only what changed: an entry of an outermost list that is
- * the same as before keeps its JSON. Thread-safe.
+ * Makes JSON of the configurations of one target, one after the other, and of each only what changed: an entry of an outermost list, or of a
+ * long list inside one, that is the same as before keeps its JSON. Thread-safe.
  */
 final class ConfigurationWriter {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonWriter.Options WITH_DEFAULTS = new JsonWriter.Options(true, true, Content.CONFIG, 0);
 
+    /** A list inside an entry is followed from this length on. */
+    private static final int LONG = 64;
+
     private final ServedModel served;
     private final Map<SchemaNode, Written> written = new HashMap<>();
 
-    /** @param entries of a list, in the order of its JSON */
-    private record Written(NormalizedNode node, JsonNode json, List<NormalizedNode> entries) {}
+    /**
+     * @param entries of a list, in the order of its JSON
+     * @param inner the long lists in these entries, by the names of the entry and of the list
+     */
+    private record Written(NormalizedNode node, JsonNode json, List<NormalizedNode> entries, Map<PathArgument, Map<PathArgument, Written>> inner) {}
 
     ConfigurationWriter(ServedModel served) {
         this.served = served;
@@ -87,13 +99,18 @@ final class ConfigurationWriter {
                 ? list(match.instance(), list, before, existence)
                 : new Written(
                         match.node(),
-                        schema.kind() == Kind.CONTAINER ? members(schema, root, existence) : value(match, existence),
-                        List.of());
+                        schema.kind() == Kind.CONTAINER ? members(schema, root, existence) : value(match, existence), List.of(), Map.of());
         written.put(schema, now);
         return now.json;
     }
 
-    private static Written list(Instance at, MapNode list, @Nullable Written before, Existence existence) {
+    @SuppressWarnings("ReferenceEquality")
+    private Written list(Instance at, MapNode list, @Nullable Written before, Existence existence) {
+        if (before != null && before.node == list) {
+            return before;
+        }
+        Map<PathArgument, Map<PathArgument, Written>> inner = new HashMap<>(before == null ? Map.of() : before.inner);
+        inner.keySet().removeIf(name -> list.childByArg((NodeIdentifierWithPredicates) name) == null);
         SchemaNode schema = at.schema();
         List<NormalizedNode> entries = new ArrayList<>(list.body());
         ArrayNode json =
@@ -109,10 +126,43 @@ final class ConfigurationWriter {
                         at.path().parent().child(PathExpansion.element(schema, name)),
                         schema,
                         at.id().node(name));
-                json.add(value(new Match(instance, entry), existence));
+                json.add(entry(instance, (MapEntryNode) entry, inner, existence));
             }
         }
-        return new Written(list, json, entries);
+        return new Written(list, json, entries, inner);
+    }
+
+    /** Writes an entry with only the first entry of each long list, which keeps the order of members, and then puts those lists in. */
+    private JsonNode entry(Instance at, MapEntryNode entry, Map<PathArgument, Map<PathArgument, Written>> inner, Existence existence) {
+        Map<PathArgument, Written> before = Objects.requireNonNullElse(inner.remove(entry.name()), Map.of());
+        List<MapNode> lists = longLists(entry).filter(list -> schema(at, list) != null).toList();
+        if (lists.isEmpty()) {
+            return value(new Match(at, entry), existence);
+        }
+        var stub = ImmutableNodes.builderFactory().newMapEntryBuilder(entry);
+        lists.forEach(list -> stub.withChild(ImmutableNodes.newSystemMapBuilder().withNodeIdentifier(list.name()).withChild(list.body().iterator().next()).build()));
+        var json = (ObjectNode) value(new Match(at, stub.build()), existence);
+        for (MapNode list : lists) {
+            SchemaNode schema = Objects.requireNonNull(schema(at, list));
+            var instance = new Instance(at.path().child(PathResolver.pathName(schema)), schema, at.id().node(list.name()));
+            Written now = list(instance, list, served.validator().defaultsDependOnOthers(schema) ? null : before.get(list.name()), existence);
+            inner.computeIfAbsent(entry.name(), _ -> new HashMap<>()).put(list.name(), now);
+            json.set(schema.module().equals(at.schema().module()) ? schema.name() : schema.qualifiedName(), now.json);
+        }
+        return json;
+    }
+
+    /** The lists directly in an entry that are long, or have a long one in them. */
+    private static Stream<MapNode> longLists(MapEntryNode entry) {
+        return entry.body().stream()
+                .filter(SystemMapNode.class::isInstance)
+                .map(MapNode.class::cast)
+                .filter(list -> list.size() >= LONG || list.body().stream().anyMatch(inner -> longLists(inner).findAny().isPresent()));
+    }
+
+    /** Null for a list of the server's own, such as that of annotations. */
+    private static @Nullable SchemaNode schema(Instance entry, MapNode list) {
+        return entry.schema().child(list.name().getNodeType());
     }
 
     private static JsonNode value(Match match, Existence existence) {

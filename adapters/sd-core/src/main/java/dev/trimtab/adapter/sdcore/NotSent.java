@@ -35,7 +35,8 @@ final class NotSent {
                 .always(
                         "It is the address of a radio controller, not of a core.",
                         "/site/connectivity-service/ran-5g-service")
-                .always("It says where the shares of slices go.", "/site/small-cell/control-endpoint")
+                .always("It is for the adapter open5gs.", "/site/connectivity-service/open5gs")
+.always("It says where the shares of slices go.", "/site/small-cell/control-endpoint")
                 .always("It says where the fabric's part of slices goes.", "/site/fabric")
                 .always("SD-Core knows a cell by its name and tracking area.", "/site/small-cell/address")
                 .always("SD-Core knows a subscriber by the IMSI alone.", "/site/device/imei", "/site/sim-card/iccid")
@@ -69,10 +70,17 @@ final class NotSent {
                 .ifUnused("The slice has no bit rate that a user plane could limit.", "/site/slice/mbr");
     }
 
-    /** Says it of a site that has no core at all. */
+    /** Marks a site without a core, and the addresses that SD-Core does not support. */
     static void ofSite(ConfigNode site) {
         if (!hasCore(site)) {
             site.notSent("The site has no endpoint of a core, so no core gets it.");
+            return;
+        }
+        for (ConfigNode device : site.list("device", "device-id")) {
+            device.notSent("trimtab-addresses:fixed-address", "SD-Core has no fixed addresses, and no networks behind devices.");
+        }
+        for (ConfigNode domain : site.list("ip-domain", "ip-domain-id")) {
+            domain.notSent("trimtab-addresses:pool-range", "SD-Core assigns addresses from the whole subnet.");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -44,7 +45,7 @@ final class SiteStates {
             site.list("sim-card", "sim-id").stream()
                     .filter(card -> !SimCards.status(card).equals("active"))
                     .forEach(card -> card.optionalText("imsi").ifPresent(states.owned::add));
-            ImsiFormat.of(site.container("imsi-definition")).ifPresent(states.formats::add);
+            ImsiFormat.of(site.container("imsi-definition")::optionalText).ifPresent(states.formats::add);
         }
         ObjectNode state = JsonNodeFactory.instance.objectNode();
         ArrayNode entries = state.putArray(SITES);
@@ -61,7 +62,7 @@ final class SiteStates {
         addSessions(site, remembered, state.putArray("sim-card"));
         countConnected(site, subscribers, state);
         ArrayNode unknown = state.putArray("trimtab-subscribers:unknown-subscriber");
-        Optional<ImsiFormat> format = ImsiFormat.of(site.container("imsi-definition"));
+        Optional<ImsiFormat> format = ImsiFormat.of(site.container("imsi-definition")::optionalText);
         boolean isAlone = subscribers.entrySet().stream()
                 .allMatch(one -> owned.contains(one.getKey())
                         || !one.getValue().path(Subscribers.SERVED).asBoolean());

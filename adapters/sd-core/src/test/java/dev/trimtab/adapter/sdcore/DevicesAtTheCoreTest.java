@@ -73,7 +73,7 @@ class DevicesAtTheCoreTest extends PhoneFixture {
     }
 
     @Test
-    void aGroupThatJoinsASliceChangesNothingForThoseInIt() throws Exception {
+    void aGroupThatJoinsASiteChangesNothingForThoseInIt() throws Exception {
         acme.at("/device-group/1").put("traffic-class", "voice");
         apply(acme);
         moveScannersToAlpha();

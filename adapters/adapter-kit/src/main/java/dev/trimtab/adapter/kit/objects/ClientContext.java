@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -37,6 +38,11 @@ public interface ClientContext {
         return ownership(key).isPresent();
     }
 
+    /** The target for which an object {@linkplain #isClaimed is claimed}. */
+    default Optional<TargetId> owner(ObjectKey key) {
+        return Optional.empty();
+    }
+
     /** The kit asks it before each call that writes. A client that reads or waits within such a call asks again before it writes. */
     default Fence fence() {
         return Fence.NONE;
@@ -64,6 +70,11 @@ public interface ClientContext {
      */
     default Map<String, JsonNode> accepted(ObjectKind kind, URI endpoint) {
         return Map.of();
+    }
+
+    /** One object as in the last change that its system accepted as a whole. It must not be changed. */
+    default Optional<JsonNode> accepted(ObjectKey key) {
+        return Optional.empty();
     }
 
     /** Where the client keeps what has to outlive an object. Its keys begin with {@code client/}. */

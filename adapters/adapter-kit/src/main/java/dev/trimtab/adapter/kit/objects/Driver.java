@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import org.slf4j.event.Level;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -29,8 +30,9 @@ import org.slf4j.LoggerFactory;
 final class Driver {
     private static final Logger log = LoggerFactory.getLogger(Driver.class);
 
-    /** How many objects a system is asked for before a change may go first. */
-    private static final int READ_AT_ONCE = 50;
+
+    /** The objects of a larger change are logged at the level debug. */
+    private static final int LOGGED_MAX = 1000;
 
     private final URI system;
     private final SystemClient client;
@@ -180,10 +182,7 @@ final class Driver {
                 if (isLast) {
                     ledger.noteAccepted(object);
                 }
-                log.atInfo()
-                        .addKeyValue("target", target)
-                        .addKeyValue("object", object.key())
-                        .log("object accepted");
+                log(object.key(), "object accepted");
             });
         }
 
@@ -221,11 +220,15 @@ final class Driver {
             writes.whenAccepted(() -> {
                 toldAt.remove(key);
                 ledger.noteReleased(system, key);
-                log.atInfo()
-                        .addKeyValue("target", target)
-                        .addKeyValue("object", key)
-                        .log("object released");
+                log(key, "object released");
             });
+        }
+
+        private void log(ObjectKey key, String message) {
+            log.atLevel(plan.puts().size() + plan.deletes().size() > LOGGED_MAX ? Level.DEBUG : Level.INFO)
+                    .addKeyValue("target", target)
+                    .addKeyValue("object", key)
+                    .log(message);
         }
 
         private void goOnAfter(BackendRefusedException refusal) throws BackendRefusedException {
@@ -247,10 +250,7 @@ final class Driver {
             writes.whenAccepted(() -> {
                 toldAt.remove(key);
                 ledger.noteDeleted(system, key);
-                log.atInfo()
-                        .addKeyValue("target", target)
-                        .addKeyValue("object", key)
-                        .log("object deleted");
+                log(key, "object deleted");
             });
         }
     }
@@ -311,8 +311,9 @@ final class Driver {
                 repeat(ledger, key);
             }
         }
-        for (int from = 0; from < readable.size(); from += READ_AT_ONCE) {
-            compare(ledger, endpoint, readable.subList(from, Math.min(from + READ_AT_ONCE, readable.size())));
+        int atOnce = client.readsAtOnce();
+for (int from = 0; from < readable.size(); from += atOnce) {
+ compare(ledger, endpoint, readable.subList(from, Math.min(from + atOnce, readable.size())));
             pause.run();
         }
         if (!bulk.isEmpty()) {

@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.Map;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -19,13 +22,14 @@ import java.util.function.Supplier;
 final class Endpoints {
     private final URI system;
     private final Ledgers ledgers;
-    private final Driver driver;
+    private final Function<TargetId, Driver> newDriver;
+    private final Map<TargetId, Driver> drivers = new HashMap<>();
     private final AllowedHosts hosts;
 
-    Endpoints(URI system, Ledgers ledgers, Driver driver, AllowedHosts hosts) {
+    Endpoints(URI system, Ledgers ledgers, Function<TargetId, Driver> newDriver, AllowedHosts hosts) {
         this.system = system;
         this.ledgers = ledgers;
-        this.driver = driver;
+        this.newDriver = newDriver;
         this.hosts = hosts;
     }
 
@@ -40,8 +44,8 @@ final class Endpoints {
         Set<URI> behind = behind(target, wanted);
         require(target, List.of(system));
         require(target, behind);
-        boolean isTold = driver.drive(target, system, wanted); // without the system what is behind it needs nothing
-        atEach(behind, endpoint -> driver.drive(target, endpoint, wanted));
+        boolean isTold = driver(target).drive(target, system, wanted); // without the system what is behind it needs nothing
+        atEach(behind, endpoint -> driver(target).drive(target, endpoint, wanted));
         return isTold;
     }
 
@@ -52,7 +56,7 @@ final class Endpoints {
         Set<URI> late = new TreeSet<>();
         ledger.gone(system).forEach(key -> late.add(key.endpoint()));
         require(target, late);
-        atEach(late, endpoint -> driver.findLate(target, endpoint));
+        atEach(late, endpoint -> driver(target).findLate(target, endpoint));
     }
 
     /**
@@ -66,11 +70,11 @@ final class Endpoints {
         all.addAll(behind(target, wanted.get()));
         require(target, all);
         atEach(all, endpoint -> {
-            driver.compare(target, endpoint, pause);
-            driver.drive(target, endpoint, wanted.get());
+            driver(target).compare(target, endpoint, pause);
+            driver(target).drive(target, endpoint, wanted.get());
             if (endpoint.equals(system)) {
-                driver.compareService(target, wanted.get().all());
-                driver.drive(target, system, wanted.get());
+                driver(target).compareService(target, wanted.get().all());
+                driver(target).drive(target, system, wanted.get());
             }
         });
     }
@@ -87,7 +91,11 @@ final class Endpoints {
         Set<URI> all = new TreeSet<>();
         ledgers.of(target).present(system).forEach(key -> all.add(key.endpoint()));
         require(target, all);
-        atEach(all, endpoint -> driver.compare(target, endpoint, () -> {}));
+        atEach(all, endpoint -> driver(target).compare(target, endpoint, () -> {}));
+    }
+
+    private Driver driver(TargetId target) {
+        return drivers.computeIfAbsent(target, newDriver);
     }
 
     private Set<URI> behind(TargetId target, Goal wanted) {

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit.objects;
 
+import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -55,6 +56,11 @@ final class LedgerContext implements ClientContext {
     }
 
     @Override
+    public Optional<TargetId> owner(ObjectKey key) {
+        return ledgers.owner(key).filter(target -> ledgers.of(target).knows(key) && !ledgers.of(target).isGone(key));
+    }
+
+    @Override
     public Fence fence() {
         return fence;
     }
@@ -96,6 +102,11 @@ final class LedgerContext implements ClientContext {
     @Override
     public Map<String, JsonNode> accepted(ObjectKind kind, URI endpoint) {
         return ledgers.settled(kind, endpoint, _ -> true);
+    }
+
+    @Override
+    public Optional<JsonNode> accepted(ObjectKey key) {
+        return ledgers.owning(key).flatMap(ledger -> ledger.settledBody(key));
     }
 
     @Override

@@ -227,7 +227,12 @@ final class Ledgers {
 
     /** The ledger of the target that claimed an object last. */
     Optional<Ledger> owning(ObjectKey key) {
-        return Optional.ofNullable(owners.get(key)).map(this::of);
+        return owner(key).map(this::of);
+    }
+
+    /** The target that claimed an object last. */
+    Optional<TargetId> owner(ObjectKey key) {
+        return Optional.ofNullable(owners.get(key));
     }
 
     /** What a system assigned to an object. An entry from a backup counts until it is verified, which needs its identifier. */

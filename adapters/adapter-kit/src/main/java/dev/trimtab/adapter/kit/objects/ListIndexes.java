@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.model.Path;
 import java.util.HashMap;
@@ -8,7 +10,10 @@ import java.util.Map;
 
 /** The indexes of the lists that are read in the configurations of one target. Not thread-safe. */
 final class ListIndexes {
+    private static final int LONG = 64;
+
     private final Map<Place, ListIndex> indexes = new HashMap<>();
+    private final Set<Place> usedLong = new HashSet<>();
 
     private record Place(Path parent, String name, List<String> keys) {}
 
@@ -17,6 +22,9 @@ final class ListIndexes {
         ListIndex index = indexes.computeIfAbsent(place, _ -> new ListIndex(parent, name, keys));
         try {
             index.follow(list);
+if (list.size() >= LONG) {
+usedLong.add(place);
+}
             return index;
         } catch (MisreadException e) {
             indexes.remove(place);
@@ -24,10 +32,11 @@ final class ListIndexes {
         }
     }
 
-    /** Frees the indexes of lists inside entries. Those of the outermost lists stay for the next configuration. */
+    /** Frees the indexes of lists inside entries, except the long ones that were just used. Those of the outermost lists stay too. */
     void trim() {
         indexes.keySet()
-                .removeIf(place -> place.parent.elements().stream()
+                .removeIf(place -> !usedLong.contains(place) && place.parent.elements().stream()
                         .anyMatch(element -> !element.keys().isEmpty()));
+        usedLong.clear();
     }
 }

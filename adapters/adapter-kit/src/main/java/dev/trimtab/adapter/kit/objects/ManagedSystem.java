@@ -78,7 +78,7 @@ final class ManagedSystem implements AutoCloseable {
         this.endpoints = new Endpoints(
                 address,
                 ledgers,
-                new Driver(address, client, ledgers, fence, settings.repeatAfter(), clock, portions),
+                target -> new Driver(address, client.forTarget(target), ledgers, fence, settings.repeatAfter(), clock, portions),
                 hosts);
         this.writer = new SystemWriter(address, isForgotten, client, ledgers, endpoints, leftBehind);
         this.assignments = new Assignments(address, client, health);
@@ -93,7 +93,7 @@ final class ManagedSystem implements AutoCloseable {
             boolean isTold = writer.reach(target, ledger.goal(address, wanted, transaction));
             unfinished.remove(target);
             if (isTold) {
-                health.changed(target, address, readiness(wanted));
+                health.changed(target, address, readiness(target, wanted));
             } else {
                 health.spared(target, address);
             }
@@ -120,12 +120,12 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     /** Why the system is not in sync although it holds these objects; null if it is. */
-    private @Nullable BackendException readiness(List<WantedObject> wanted) {
+    private @Nullable BackendException readiness(TargetId target, List<WantedObject> wanted) {
         try {
             fence.check(); // a client may send again what a system has forgotten
             return wanted.isEmpty()
                     ? null
-                    : client.notReady(address, wanted)
+                    : client.forTarget(target).notReady(address, wanted)
                             .map(reason -> BackendUnavailableException.unfinished("accepted, not ready yet: " + reason))
                             .orElse(null);
         } catch (BackendException e) {
@@ -192,7 +192,7 @@ final class ManagedSystem implements AutoCloseable {
                 repair(target); // in sync needs evidence
             }
             isReached = true;
-            failure = readiness(assignment.wanted());
+            failure = readiness(target, assignment.wanted());
         } catch (BackendRefusedException e) {
             failure = e;
             compareQuietly(target);
@@ -240,7 +240,7 @@ final class ManagedSystem implements AutoCloseable {
         lock.lock();
         try {
             endpoints.require(target, recovery.endpoints());
-            recovery.find(target, client, ledgers);
+            recovery.find(target, client.forTarget(target), ledgers);
             if (recovery.followsUndo()) {
                 noteWanted(target, List.of(), true);
             }
@@ -338,7 +338,7 @@ final class ManagedSystem implements AutoCloseable {
         } catch (BackendException e) {
             failure = failure == null ? e : failure;
         }
-        failure = failure == null ? readiness(wanted(target).all()) : failure;
+        failure = failure == null ? readiness(target, wanted(target).all()) : failure;
         if (isConcerned && failure == null) {
             askForAlarms(target);
         }

@@ -195,6 +195,7 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public void apply(TargetId target, Configuration configuration, ChangeInfo info) throws BackendException {
+        client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         if (client.convergesInBackground()) {
             assign(target, configuration, info);
             return;
@@ -294,7 +295,7 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration, boolean isUndo) {
-        return new Previews(client, target, ledgers.of(target), hosts, isUndo)
+        return new Previews(client.forTarget(target), target, ledgers.of(target), hosts, isUndo)
                 .of(translator(target).preview(configuration.json()));
     }
 
@@ -353,7 +354,7 @@ public final class ObjectsBackend implements Backend {
         Ledger ledger = ledgers.of(target);
         ledger.presentSystems()
                 .forEach(system -> remarks.addAll(
-                        client.remarks(system, () -> ledger.settled(system), ConfigNode.root(accepted))));
+                        client.forTarget(target).remarks(system, () -> ledger.settled(system), ConfigNode.root(accepted))));
         return remarks;
     }
 

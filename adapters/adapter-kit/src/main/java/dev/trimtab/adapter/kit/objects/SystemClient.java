@@ -144,6 +144,23 @@ public interface SystemClient extends AutoCloseable {
         return MissingNode.getInstance();
     }
 
+    /**
+     * The client that reads and writes one target's objects, for a {@linkplain dev.trimtab.adapter.kit.Adapter#isShared shared} adapter
+     * whose targets have logins of their own. It gets the calls that ask a system about these objects, and {@link #configure}. Always the
+     * same answer for a target.
+     */
+    default SystemClient forTarget(TargetId target) {
+        return this;
+    }
+
+    /** Called before each change with the new configuration, for what the client needs beside objects, such as the name of a login. */
+    default void configure(ConfigNode configuration) throws BackendException {}
+
+    /** How many objects one {@link #read} of a comparison gets. Always the same answer. */
+    default int readsAtOnce() {
+        return 50;
+    }
+
     /** Called once, before any other call but {@link #kinds}. */
     default void attach(ClientContext context) {}
 

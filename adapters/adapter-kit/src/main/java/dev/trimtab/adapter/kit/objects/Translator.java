@@ -46,6 +46,7 @@ final class Translator {
         private final List<Visit> outside;
 
         private JsonNode json;
+        private InnerParts inner = InnerParts.NONE;
         /** The last translation of a configuration that had it. */
         private long round;
 
@@ -56,6 +57,10 @@ final class Translator {
             this.wanted = wanted;
             this.remarks = remarks;
             this.outside = outside;
+        }
+
+        private Stream<Wanted> sources() {
+            return Stream.concat(Stream.of(wanted), inner.results().map(InnerParts.Translated::wanted));
         }
     }
 
@@ -124,6 +129,7 @@ final class Translator {
     private void follow(ConfigNode root, List<ConfigNode> wanted) {
         round++;
         var positions = new Positions<>(nodes);
+        Set<Part> handedOver = new HashSet<>();
         List<Part> now = new ArrayList<>(wanted.size());
         List<JsonNode> nodesNow = new ArrayList<>(wanted.size());
         for (ConfigNode node : wanted) {
@@ -132,7 +138,13 @@ final class Translator {
                     ? parts.get(position)
                     : byPath.get(node.path());
             if (part == null || !part.json.equals(node.json()) || !part.reads.areStillTrueOf(root)) {
+                InnerParts before = InnerParts.NONE;
+                if (part != null) {
+                    before = part.inner;
+                    handedOver.add(part);
+                }
                 part = translate(root, node);
+                part.inner = before.follow(part.wanted.takeLists(), this::translate, assembly);
                 byPath.put(part.path, part);
                 assembly.add(part.wanted);
             }
@@ -146,7 +158,7 @@ final class Translator {
         for (Part part : parts) {
             if (part.round != round) {
                 byPath.remove(part.path, part);
-                assembly.remove(part.wanted);
+                (handedOver.contains(part) ? Stream.of(part.wanted) : part.sources()).forEach(assembly::remove);
             }
         }
         parts = now;
@@ -155,7 +167,7 @@ final class Translator {
 
     /** Puts all parts together anew. Of two that give one object, the second is refused. */
     private Map<URI, SystemContent> inOrder(Wanted all) {
-        parts.forEach(part -> all.addAll(part.wanted));
+        parts.stream().flatMap(Part::sources).forEach(all::addAll);
         Map<URI, SystemContent> contents = new HashMap<>();
         all.systems().forEach((system, part) -> contents.put(system, SystemContent.of(part)));
         return contents;
@@ -173,9 +185,19 @@ final class Translator {
     private Part translate(ConfigNode root, ConfigNode node) {
         var reads = new Reads();
         var usage = new Usage();
+        ConfigNode configuration = root.noting(reads).using(usage);
+        InnerParts.Translated result = translate(node, (part, wanted) -> translation.translate(configuration, part, wanted), usage);
+        return new Part(node, reads, result.wanted(), result.remarks(), usage.outside(node.path()));
+    }
+
+    private InnerParts.Translated translate(ConfigNode entry, EntryTranslation how) {
+        return translate(entry, how, new Usage());
+    }
+
+    private InnerParts.Translated translate(ConfigNode node, EntryTranslation how, Usage usage) {
         var wanted = new Wanted();
         try {
-            translation.translate(root.noting(reads).using(usage), node.using(usage), wanted);
+            how.translate(node.using(usage), wanted);
         } catch (UntranslatableException e) {
             wanted.refuse(List.of(node.path()), e);
         } catch (MisreadException e) {
@@ -188,7 +210,7 @@ final class Translator {
             found.addAll(
                     new LeafAudit(omissions, (json, _) -> usage.of(json), paths(found)::contains, _ -> false).of(node));
         }
-        return new Part(node, reads, wanted, found, usage.outside(node.path()));
+        return new InnerParts.Translated(wanted, List.copyOf(found));
     }
 
     /** What is not sent as it is written, of the configuration that was translated last, or else of this one. */
@@ -216,6 +238,7 @@ final class Translator {
                 ofParts.put(allNodes.get(i), part.path);
             }
             found.addAll(part.remarks);
+            part.inner.results().forEach(entry -> found.addAll(entry.remarks()));
             part.outside.forEach(merge);
             for (Remark remark : part.remarks) {
                 if (!part.path.contains(remark.path())) {
@@ -237,7 +260,7 @@ final class Translator {
      */
     synchronized List<Wanted> sources(URI system) {
         return parts.stream()
-                .map(part -> part.wanted)
+                .flatMap(Part::sources)
                 .filter(wanted -> wanted.systems().containsKey(system))
                 .toList();
     }

@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.kit.objects;
 
+import java.util.ArrayList;
+import java.util.function.Function;
+import java.util.List;
 import dev.trimtab.model.Path;
 import java.net.URI;
 import java.util.Collection;
@@ -14,6 +17,10 @@ public final class Wanted {
 
     private final Map<URI, SystemPart> systems = new TreeMap<>();
     private final Map<ObjectKey, Path> origins = new HashMap<>();
+    private final List<InnerList> lists = new ArrayList<>();
+
+    /** A list whose entries are yet to be translated. */
+    record InnerList(Path path, List<ConfigNode> entries, Function<ConfigNode, EntryTranslation> how) {}
 
     /** Adds an object, unless it is there from the same node already. Two nodes cannot give one object: the second is refused. */
     public void add(WantedObject object) {
@@ -47,6 +54,24 @@ public final class Wanted {
     public void refuse(Collection<Path> nodes, UntranslatableException reason) {
         nodes.forEach(node -> serve(UNKNOWN, node));
         refuse(UNKNOWN, reason);
+    }
+
+    /**
+     * Has the entries of a long list translated one by one, so that a change of one does not translate the others. Call it in
+     * {@link Translation#translate}, once for each such list of the part.
+     *
+     * @param how gets each entry at each change of the part, so it must be cheap
+     */
+    public void addEach(ConfigNode parent, String list, String key, Function<ConfigNode, EntryTranslation> how) {
+        var _ = parent.subtree(list); // each entry does its own accounting
+        lists.add(new InnerList(parent.path().child(list), parent.unaccounted().entries(list, key), how));
+    }
+
+    /** Answers the lists of {@link #addEach}, and forgets them. */
+    List<InnerList> takeLists() {
+        List<InnerList> taken = List.copyOf(lists);
+        lists.clear();
+        return taken;
     }
 
     /** What was collected for each system. */

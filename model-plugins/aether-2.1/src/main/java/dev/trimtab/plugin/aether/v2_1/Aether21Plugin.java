@@ -27,7 +27,9 @@ public final class Aether21Plugin implements ModelPlugin {
                             "onf-site",
                             "onf-template",
                             "onf-traffic-class",
-                            "trimtab-aether",
+                            "trimtab-addresses",
+"trimtab-aether",
+"trimtab-open5gs",
                             "trimtab-sim-cards",
                             "trimtab-slicing",
                             "trimtab-subscribers")
@@ -43,22 +45,25 @@ public final class Aether21Plugin implements ModelPlugin {
 
     @Override
     public Set<Path> validatedPaths() {
-        return Set.of(RadioShares.PATH, FabricClassifiers.PATH);
+        return Set.of(RadioShares.PATH, FabricClassifiers.PATH, PoolRanges.RANGE, PoolRanges.FIXED);
     }
 
     @Override
     public Map<Path, Set<Path>> contextPaths() {
         return Map.of(
-                RadioShares.PATH, Set.of(SliceChanges.ofSameSite(RadioShares.PATH)),
-                FabricClassifiers.PATH, Set.of(SliceChanges.ofSameSite(FabricClassifiers.PATH)));
+                RadioShares.PATH, Set.of(SiteChanges.ofSameSite(RadioShares.PATH)),
+                FabricClassifiers.PATH, Set.of(SiteChanges.ofSameSite(FabricClassifiers.PATH)),
+PoolRanges.RANGE, Set.of(SiteChanges.ofSameSite(PoolRanges.FIXED)),
+PoolRanges.FIXED, Set.of(SiteChanges.ofSameSite(PoolRanges.RANGE)));
     }
 
     @Override
     public List<Violation> validate(TargetId target, ProposedChange change) {
         List<Violation> violations = new ArrayList<>();
-        SliceChanges.bySite(change, RadioShares.PATH).forEach(site -> violations.addAll(RadioShares.check(site)));
-        SliceChanges.bySite(change, FabricClassifiers.PATH)
+        SiteChanges.bySite(change, RadioShares.PATH).forEach(site -> violations.addAll(RadioShares.check(site)));
+        SiteChanges.bySite(change, FabricClassifiers.PATH)
                 .forEach(site -> violations.addAll(FabricClassifiers.check(site)));
+        violations.addAll(PoolRanges.check(change));
         return violations;
     }
 

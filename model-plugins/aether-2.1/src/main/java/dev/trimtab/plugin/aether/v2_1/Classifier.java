@@ -11,31 +11,14 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param outcome the slice and its class
  */
 public record Classifier(
-        Network source, Network destination, String protocol, int sourcePort, int destinationPort, String outcome) {
+        Ipv4Range source, Ipv4Range destination, String protocol, int sourcePort, int destinationPort, String outcome) {
     private static final int ANY = -1;
-
-    /** The IPv4 addresses from the first to the last. */
-    public record Network(long first, long last) {
-        private static Network of(String prefix) {
-            String[] parts = prefix.split("[./]", -1);
-            long first = 0;
-            for (int i = 0; i < 4; i++) {
-                first = first << 8 | Long.parseLong(parts[i]);
-            }
-            long hosts = (1L << (32 - Integer.parseInt(parts[4]))) - 1;
-            return new Network(first & ~hosts, first | hosts);
-        }
-
-        private boolean overlaps(Network other) {
-            return first <= other.last && other.first <= last;
-        }
-    }
 
     /** Reads an entry of the list {@code classifier}, in RFC 7951 JSON. */
     public static Classifier of(String slice, JsonNode entry) {
         return new Classifier(
-                Network.of(entry.path("source").asText("0.0.0.0/0")),
-                Network.of(entry.path("destination").asText("0.0.0.0/0")),
+                Ipv4Range.of(entry.path("source").asText("0.0.0.0/0")),
+                Ipv4Range.of(entry.path("destination").asText("0.0.0.0/0")),
                 entry.path("protocol").asText(),
                 entry.path("source-port").asInt(ANY),
                 entry.path("destination-port").asInt(ANY),

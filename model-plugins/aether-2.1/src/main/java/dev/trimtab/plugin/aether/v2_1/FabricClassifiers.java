@@ -19,7 +19,7 @@ final class FabricClassifiers {
 
     private FabricClassifiers() {}
 
-    static List<Violation> check(SliceChanges site) {
+    static List<Violation> check(SiteChanges site) {
         Map<Path, Classifier> before = classifiers(site.before());
         Map<Path, Classifier> after = classifiers(site.after());
         List<Violation> violations = new ArrayList<>();

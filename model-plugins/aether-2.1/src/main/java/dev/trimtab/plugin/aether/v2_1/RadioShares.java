@@ -23,7 +23,7 @@ final class RadioShares {
 
     private RadioShares() {}
 
-    static List<Violation> check(SliceChanges site) {
+    static List<Violation> check(SiteChanges site) {
         List<Violation> violations = new ArrayList<>();
         int total = total(site.after());
         boolean isOverbooked = total > WHOLE && total > total(site.before());

@@ -18,29 +18,29 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * One container of all slices of a site, before and after a change, by the container's path.
+ * One container of all entries of a list of a site, such as its slices, before and after a change, by the container's path.
  *
  * @param written those that the change adds or alters
  */
-record SliceChanges(Map<Path, JsonNode> before, Map<Path, JsonNode> after, List<Path> written) {
-    private SliceChanges() {
+record SiteChanges(Map<Path, JsonNode> before, Map<Path, JsonNode> after, List<Path> written) {
+    private SiteChanges() {
         this(
                 new TreeMap<>(Comparator.comparing(Path::toString)),
                 new TreeMap<>(Comparator.comparing(Path::toString)),
                 new ArrayList<>());
     }
 
-    /** The context path for {@code /site/slice/CONTAINER}. */
+    /** The context path for {@code /site/LIST/CONTAINER}. */
     static Path ofSameSite(Path container) {
         return Path.of(new PathElement("site", Map.of("site-id", ModelPlugin.SAME_ENTRY)))
-                .child("slice")
+                .child(name(container.parent()))
                 .child(name(container));
     }
 
-    static Collection<SliceChanges> bySite(ProposedChange change, Path container) {
-        Map<PathElement, SliceChanges> sites = new LinkedHashMap<>();
-        Function<Path, SliceChanges> site =
-                path -> sites.computeIfAbsent(path.elements().getFirst(), _ -> new SliceChanges());
+    static Collection<SiteChanges> bySite(ProposedChange change, Path container) {
+        Map<PathElement, SiteChanges> sites = new LinkedHashMap<>();
+        Function<Path, SiteChanges> site =
+                path -> sites.computeIfAbsent(path.elements().getFirst(), _ -> new SiteChanges());
         for (ChangedNode node : change.changed()) {
             if (name(node.path()).equals(name(container))) {
                 site.apply(node.path()).add(node);

@@ -1,6 +1,6 @@
-package dev.trimtab.adapter.sdcore;
+package dev.trimtab.plugin.aether.v2_1;
 
-import dev.trimtab.adapter.kit.objects.ConfigNode;
+import java.util.function.Function;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,16 +10,20 @@ import java.util.Optional;
  *
  * @param pattern one character for each digit: {@code S} for any, the digit itself otherwise
  */
-record ImsiFormat(String pattern) {
+public record ImsiFormat(String pattern) {
     private static final char ANY = 'S';
 
-    /** The format of a site's {@code imsi-definition}; empty if it has none. */
-    static Optional<ImsiFormat> of(ConfigNode definition) {
-        return definition.optionalText("format").map(format -> {
+    /**
+     * The format of a site's {@code imsi-definition}; empty if it has none.
+     *
+     * @param definition gives the value of each of its leaves
+     */
+    public static Optional<ImsiFormat> of(Function<String, Optional<String>> definition) {
+        return definition.apply("format").map(format -> {
             Map<Character, String> digits = new HashMap<>();
-            digits.put('C', definition.key("mcc"));
-            digits.put('N', definition.key("mnc"));
-            digits.put('E', definition.key("enterprise"));
+            digits.put('C', definition.apply("mcc").orElse(""));
+            digits.put('N', definition.apply("mnc").orElse(""));
+            digits.put('E', definition.apply("enterprise").orElse(""));
             return new ImsiFormat(filled(format, digits));
         });
     }
@@ -39,7 +43,7 @@ record ImsiFormat(String pattern) {
         return filled.toString();
     }
 
-    boolean fits(String imsi) {
+    public boolean fits(String imsi) {
         if (imsi.length() != pattern.length()) {
             return false;
         }

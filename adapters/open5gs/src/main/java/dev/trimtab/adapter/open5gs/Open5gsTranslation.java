@@ -1,0 +1,104 @@
+package dev.trimtab.adapter.open5gs;
+
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import java.util.HashMap;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.List;
+import java.util.Map;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.Omissions;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.adapter.kit.objects.Translation;
+import java.net.URI;
+import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.adapter.kit.objects.Wanted;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+/** Makes a subscriber of each SIM card whose device is in a group of a slice. */
+final class Open5gsTranslation implements Translation {
+    private final String target;
+    private final Set<String> adapters;
+
+    Open5gsTranslation() {
+        this("", Set.of());
+    }
+
+    private Open5gsTranslation(String target, Set<String> adapters) {
+        this.target = target;
+        this.adapters = adapters;
+    }
+
+    @Override
+    public Translation forTarget(TargetId id, Set<String> present) {
+        return new Open5gsTranslation(id.value(), present);
+    }
+
+    @Override
+    public List<ConfigNode> parts(ConfigNode configuration) {
+        return configuration.list(Core.SITES, "site-id");
+    }
+
+    @Override
+    public void translate(ConfigNode configuration, ConfigNode site, Wanted wanted) throws UntranslatableException {
+        Core core = Core.of(site);
+        if (core.databases().isEmpty()) {
+            site.notSent("The site has no endpoint of a core, so no core gets it.");
+            return;
+        }
+        for (URI database : core.addresses()) {
+            ObjectNode body = JsonNodeFactory.instance.objectNode().put("login", core.login().toString()).put("metrics", core.metrics().toString());
+            var key = new ObjectKey(Core.CONNECTION, database, target + "/" + site.key("site-id"));
+            wanted.add(new WantedObject(key, database, site.path().child("connectivity-service"), body));
+        }
+        Unsupported.mark(configuration, site, core, adapters);
+        Map<String, Service> groups = Service.byGroup(configuration, site, core, wanted::refuse);
+        Map<String, List<Service>> devices = byDevice(site, groups);
+        Map<String, List<Service>> cards = byCard(site.unaccounted(), devices);
+        wanted.addEach(site, "device", "device-id", device -> new DeviceAccounting(devices.getOrDefault(device.key("device-id"), List.of())));
+        wanted.addEach(site, "sim-card", "sim-id", card -> new CardTranslation(cards.getOrDefault(card.key("sim-id"), List.of())));
+    }
+
+    private static Map<String, List<Service>> byDevice(ConfigNode site, Map<String, Service> groups) {
+        Map<String, List<Service>> devices = new HashMap<>();
+        for (ConfigNode group : site.unaccounted().entries("device-group", "device-group-id")) {
+            Service service = groups.get(group.key("device-group-id"));
+            if (service != null) {
+                List<Service> enabled = List.of(service);
+                List<Service> disabled = List.of(service.disabled());
+                for (ConfigNode member : group.entries("device", "device-id")) {
+                    devices.merge(member.key("device-id"), member.isOn("enable") ? enabled : disabled, Open5gsTranslation::both);
+                }
+            }
+        }
+        return devices;
+    }
+
+    /** The services of the devices that have a card, with their fixed addresses. */
+    private static Map<String, List<Service>> byCard(ConfigNode site, Map<String, List<Service>> devices) {
+        Map<String, List<Service>> cards = HashMap.newHashMap(devices.size());
+        for (ConfigNode device : site.entries("device", "device-id")) {
+            List<Service> services = devices.get(device.key("device-id"));
+            if (services != null && device.has("sim-card")) {
+                cards.merge(device.key("sim-card"), device.has(DeviceAccounting.FIXED) ? services.stream().map(service -> service.of(device)).toList() : services, Open5gsTranslation::both);
+            }
+        }
+        return cards;
+    }
+
+    private static List<Service> both(List<Service> one, List<Service> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+
+    @Override
+    public Omissions omissions() {
+        return Unsupported.omissions();
+    }
+
+    @Override
+    public ObjectNode state(ConfigNode configuration, Map<URI, JsonNode> reports) {
+        return SiteState.of(configuration, reports);
+    }
+}

@@ -1,0 +1,214 @@
+package dev.trimtab.adapter.open5gs;
+
+import java.util.ArrayList;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.objects.Batch;
+import org.bson.BsonDocument;
+import org.bson.BsonValue;
+import java.util.function.Consumer;
+import com.mongodb.client.model.DeleteManyModel;
+import com.mongodb.client.model.Filters;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import java.util.Objects;
+import java.util.Optional;
+import dev.trimtab.model.Path;
+import java.util.Set;
+import java.net.URI;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import com.mongodb.client.model.WriteModel;
+/** The writes of one change to one database. It reads each document first, and writes only what differs. For one thread. */
+final class SubscriberBatch implements Batch {
+    private final TargetClient client;
+    private final Open5gsClient.Shared shared;
+    private final URI address;
+    private final Consumer<List<Path>> onSuspended;
+    private final Map<String, WantedObject> puts = new LinkedHashMap<>();
+    private final Set<String> releases = new HashSet<>();
+    private final Set<String> deletes = new LinkedHashSet<>();
+    private final List<Path> suspended = new ArrayList<>();
+    private boolean hasConnection;
+
+    /** @param onSuspended gets the cards that have lost their service, after the commit */
+    SubscriberBatch(TargetClient client, Open5gsClient.Shared shared, URI address, Consumer<List<Path>> onSuspended) {
+        this.client = client;
+        this.shared = shared;
+        this.address = address;
+        this.onSuspended = onSuspended;
+    }
+
+    @Override
+    public void put(WantedObject object, boolean isKnown) {
+        if (Open5gsClient.isSubscriber(object)) {
+            puts.put(object.key().name(), object);
+        } else {
+            hasConnection = true;
+        }
+    }
+
+    @Override
+    public void release(ObjectKey key, Optional<WantedObject> original) {
+        original.ifPresent(object -> {
+            puts.put(key.name(), object);
+            releases.add(key.name());
+        });
+    }
+
+    /** A site that names its database by another address keeps its subscribers. */
+    @Override
+    public void delete(ObjectKey key) {
+        if (!shared.owners().isOwnedAtAlias(address, key.name())) {
+            deletes.add(key.name());
+        }
+    }
+
+    @Override
+    public void commit() throws BackendException {
+        if (!hasConnection && puts.isEmpty() && deletes.isEmpty()) {
+            return;
+        }
+        for (Core core : hasConnection ? client.connections().cores(address) : List.<Core>of()) {
+            for (URI server : core.metrics().values()) {
+                client.connections().requireHost(server);
+            }
+        }
+        Database database = client.connect(address);
+        checkAddresses(database);
+        for (List<String> imsis : Database.portions(List.copyOf(deletes))) {
+            delete(database, imsis);
+        }
+        for (List<String> imsis : Database.portions(List.copyOf(puts.keySet()))) {
+            put(database, imsis);
+        }
+        onSuspended.accept(List.copyOf(suspended));
+    }
+
+    private Optional<Subscriber> accepted(String imsi) {
+        return shared.context().accepted(Subscriber.key(address, imsi)).map(Subscriber::of);
+    }
+
+    private Subscriber wanted(String imsi) {
+        return Subscriber.of(Objects.requireNonNull(puts.get(imsi)).body());
+    }
+
+    /** The model keeps the addresses of one site apart. Other sites, other targets and foreign subscribers may share the database. */
+    private void checkAddresses(Database database) throws BackendException {
+        Map<String, Set<String>> wanted = new HashMap<>();
+        puts.keySet().forEach(imsi -> wanted(imsi).sessions().stream().map(Session::address).filter(fixed -> !fixed.isEmpty())
+                .forEach(fixed -> wanted.computeIfAbsent(fixed, _ -> new HashSet<>()).add(imsi)));
+        for (List<String> portion : Database.portions(List.copyOf(wanted.keySet()))) {
+            Map<String, Set<String>> holders = database.holders(portion);
+            for (String fixed : portion) {
+                Set<String> before = holders.getOrDefault(fixed, Set.of());
+                Set<String> after = new HashSet<>(wanted.getOrDefault(fixed, Set.of()));
+                before.stream().filter(imsi -> !puts.containsKey(imsi) && !deletes.contains(imsi)).forEach(after::add);
+                if (after.size() > 1 && !before.containsAll(after)) {
+                    throw new BackendRefusedException("another subscriber in " + address + " has the fixed address " + fixed);
+                }
+            }
+        }
+    }
+
+    private void delete(Database database, List<String> imsis) throws BackendException {
+        List<SubscriberDocument> own = new ArrayList<>();
+        for (SubscriberDocument found : client.documents(database, imsis).values()) {
+            // After a change that failed, the document under a new name may be somebody else's.
+            if (found.exists() && (accepted(found.imsi()).isPresent() || DocumentWrites.id(found.imsi()).equals(found.document().get("_id")))) {
+                var _ = TargetClient.understand(found);
+                own.add(found);
+            }
+        }
+        shared.context().fence().check();
+        shared.numbers().keep(database, own);
+        remove(database, own.stream().map(found -> found.document().get("_id")).toList());
+    }
+
+    private void remove(Database database, List<BsonValue> ids) throws BackendException {
+        if (!ids.isEmpty()) {
+            write(database, List.of(new DeleteManyModel<>(Filters.in("_id", ids))));
+        }
+    }
+
+    private void put(Database database, List<String> imsis) throws BackendException {
+        List<WriteModel<BsonDocument>> updates = new ArrayList<>();
+        List<BsonValue> leftovers = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        for (SubscriberDocument found : client.documents(database, imsis).values()) {
+            Subscriber wanted = wanted(found.imsi());
+            if (!wanted.isSuspended()) {
+                leftovers.addAll(found.leftovers());
+            }
+            if (found.exists()) {
+                update(found, wanted).ifPresent(updates::add);
+            } else if (!releases.contains(found.imsi())) {
+                missing.add(found.imsi());
+            }
+        }
+        remove(database, leftovers);
+        write(database, updates);
+        if (!missing.isEmpty()) {
+            insert(database, missing);
+        }
+    }
+
+    private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted) throws BackendException {
+        Optional<Subscriber> accepted = accepted(found.imsi());
+        boolean isRepair = accepted.filter(before -> before.body().equals(wanted.body())).isPresent();
+        Subscriber held;
+        try {
+            held = found.read();
+        } catch (SubscriberDocument.UnreadableException e) {
+            if (isRepair || releases.contains(found.imsi())) {
+                return Optional.empty(); // it is an alarm, and holds up no other subscriber
+            }
+            throw new BackendRefusedException(found.describe(e));
+        }
+        if (accepted.isEmpty()) {
+            TargetClient.requireSameCard(found, wanted); // it may have appeared since the kit looked
+        }
+        if (isRepair && wanted.secrets() == null && !(wanted.keys().equals(held.keys()) && wanted.hasMsisdnOf(held))) {
+            throw awaitingKeys();
+        }
+        if (wanted.isSuspended() && !held.isSuspended()) {
+            suspended.add(Objects.requireNonNull(puts.get(found.imsi())).origin());
+        }
+        return DocumentWrites.update(found, held, wanted, accepted.filter(before -> !before.msisdn().isEmpty()).isPresent());
+    }
+
+    private void insert(Database database, List<String> imsis) throws BackendException {
+        Map<String, Long> first = new HashMap<>();
+        for (String imsi : imsis) {
+            first.put(secrets(imsi).card(imsi), secrets(imsi).firstSqn());
+        }
+        client.followMove(address, imsis);
+        Map<String, Long> numbers = shared.numbers().next(database, first);
+        List<WriteModel<BsonDocument>> inserts = new ArrayList<>();
+        for (String imsi : imsis) {
+            Secrets secrets = secrets(imsi);
+            inserts.add(DocumentWrites.insert(imsi, wanted(imsi), secrets, Objects.requireNonNull(numbers.get(secrets.card(imsi)))));
+        }
+        write(database, inserts);
+        shared.numbers().raise(numbers);
+        shared.owners().identify(database); // the first insert makes the collection
+    }
+
+    private Secrets secrets(String imsi) throws BackendUnavailableException {
+        return Optional.ofNullable(wanted(imsi).secrets()).orElseThrow(SubscriberBatch::awaitingKeys);
+    }
+
+    private static BackendUnavailableException awaitingKeys() {
+        return BackendUnavailableException.unfinished("the adapter has restarted, and waits for the SIM keys of the configuration");
+    }
+
+    private void write(Database database, List<WriteModel<BsonDocument>> writes) throws BackendException {
+        shared.context().fence().check();
+        database.write(writes);
+    }
+}

@@ -1,0 +1,138 @@
+package dev.trimtab.adapter.open5gs;
+
+import java.util.ArrayList;
+import org.bson.BsonDocument;
+import org.bson.BsonNumber;
+import org.bson.BsonValue;
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.Set;
+/**
+ * What a database has under one IMSI, read as the core reads it. Source: {@code lib/dbi/subscription.c} of Open5GS.
+ *
+ * @param documents the active and the suspended one; only one of them should be there
+ * @param leftovers the {@code _id}s of documents without keys and slices. The core makes those for an attached device whose document is gone
+ */
+record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonValue> leftovers) {
+    /** Before the IMSI of a suspended card, so that no network function finds it. The 5G core ignores {@code subscriber_status}. */
+    static final String SUSPENDED = "suspended-";
+
+    private static final Set<String> OF_THE_CORE = Set.of("_id", "imsi", "imeisv", "mme_host", "mme_realm", "mme_timestamp", "purge_flag");
+    private static final Pattern SD = Pattern.compile("(0x)?[0-9a-fA-F]{1,6}");
+
+    /** The adapter cannot tell what a document means. */
+    static final class UnreadableException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private UnreadableException(String reason) {
+            super(reason, null, false, false);
+        }
+    }
+
+    static SubscriberDocument of(String imsi, List<BsonDocument> found) {
+        Map<Boolean, List<BsonDocument>> isLeftover = found.stream().collect(Collectors.partitioningBy(document -> OF_THE_CORE.containsAll(document.keySet())));
+        return new SubscriberDocument(imsi, isLeftover.getOrDefault(false, List.of()), isLeftover.getOrDefault(true, List.of()).stream().map(document -> document.get("_id")).toList());
+    }
+
+    /** The IMSI of an active or suspended document. */
+    static String imsiOf(BsonDocument document) {
+        String imsi = Fields.text(document, "imsi");
+        return imsi.startsWith(SUSPENDED) ? imsi.substring(SUSPENDED.length()) : imsi;
+    }
+
+    boolean exists() {
+        return !documents.isEmpty();
+    }
+
+    BsonDocument document() {
+        return documents.getFirst();
+    }
+
+    /** The subscriber of a document that {@link #exists}. */
+    Subscriber read() throws UnreadableException {
+        if (documents.size() > 1) {
+            throw new UnreadableException("there are " + documents.size() + " documents for this IMSI");
+        }
+        if (!document().isDocument("security")) {
+            throw new UnreadableException("it has no field security");
+        }
+        boolean isSuspended = Fields.text(document(), "imsi").startsWith(SUSPENDED);
+        return Subscriber.of(secrets(), hex("amf"), isSuspended, sessions());
+    }
+
+    Secrets secrets() {
+        boolean hasOpc = Fields.document(document(), "security").isString("opc");
+        String msisdn = Fields.texts(document(), "msisdn").stream().findFirst().orElse("");
+        return new Secrets(hex("k"), hex("opc"), hasOpc ? "" : hex("op"), msisdn, 0);
+    }
+
+    /** The WebUI stores keys with spaces, which the core skips. */
+    private String hex(String field) {
+        return Fields.text(Fields.document(document(), "security"), field).replace(" ", "").toLowerCase(Locale.ROOT);
+    }
+
+    long sequenceNumber() {
+        return Fields.document(document(), "security").get("sqn") instanceof BsonNumber number ? number.longValue() : 0;
+    }
+
+    private List<Session> sessions() throws UnreadableException {
+        List<Session> sessions = new ArrayList<>();
+        Set<Integer> slices = new HashSet<>();
+        for (BsonDocument slice : entries(document(), "slice")) {
+            if (!slice.isInt32("sst") || Fields.number(slice, "sst") >>> 8 != 0) {
+                throw new UnreadableException("the sst of a slice is no int32 from 0 to 255");
+            }
+            if (slice.isString("sd") && !SD.matcher(Fields.text(slice, "sd")).matches()) {
+                throw new UnreadableException("the sd of a slice is no hexadecimal number of up to six digits");
+            }
+            List<BsonDocument> entries = entries(slice, "session");
+            if (entries.isEmpty() || !slices.add(slice(slice))) {
+                throw new UnreadableException("a slice has no session, or is there twice");
+            }
+            for (BsonDocument session : entries) {
+                sessions.add(session(slice, session));
+            }
+        }
+        return sessions;
+    }
+
+    /** As {@link Session#slice}. */
+    static int slice(BsonDocument slice) {
+        return Fields.number(slice, "sst") << 24 | sd(slice);
+    }
+
+    private static int sd(BsonDocument slice) {
+        return slice.isString("sd") ? Integer.parseInt(Fields.text(slice, "sd").replace("0x", ""), 16) : Session.NO_SD;
+    }
+
+    private Session session(BsonDocument slice, BsonDocument session) throws UnreadableException {
+        if (Fields.text(session, "name").isEmpty()) {
+            throw new UnreadableException("a session has no name");
+        }
+        BsonDocument qos = Fields.document(session, "qos");
+        return new Session(Fields.number(slice, "sst"), sd(slice), Fields.text(session, "name"), Fields.number(qos, "index"), Fields.number(Fields.document(qos, "arp"), "priority_level"),
+                rate(session, "uplink"), rate(session, "downlink"), Fields.text(Fields.document(session, "ue"), "ipv4"), Fields.texts(session, "ipv4_framed_routes"));
+    }
+
+    /** A device gets the lower of the session's limit and the subscriber's. */
+    private long rate(BsonDocument session, String direction) {
+        return Math.min(Rates.read(Fields.document(session, "ambr"), direction), Rates.read(Fields.document(document(), "ambr"), direction));
+    }
+
+    private static List<BsonDocument> entries(BsonDocument holder, String name) throws UnreadableException {
+        List<BsonValue> entries = Fields.array(holder, name);
+        if ((holder.containsKey(name) && !holder.isArray(name)) || !entries.stream().allMatch(BsonValue::isDocument)) {
+            throw new UnreadableException("the field " + name + " is no array of documents");
+        }
+        return entries.stream().map(BsonValue::asDocument).toList();
+    }
+
+    /** For people. */
+    String describe(UnreadableException problem) {
+        return "the document of " + imsi + " cannot be understood and is left alone: " + problem.getMessage();
+    }
+}
