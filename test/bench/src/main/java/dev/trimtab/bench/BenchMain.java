@@ -94,6 +94,9 @@ public final class BenchMain {
         if (isAsked(names, "sim.")) {
             new SimBench(folder).run(show);
         }
+        if (isAsked(names, "open5gs.")) {
+ new Open5gsBench(folder).run(show);
+}
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

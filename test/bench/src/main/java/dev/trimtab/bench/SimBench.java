@@ -23,7 +23,7 @@ final class SimBench {
 
     private static final int CARDS = 10_000;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final String TARGET = "/system/v1.0.x/system/system/targets/target/";
+    static final String TARGET = "/system/v1.0.x/system/system/targets/target/";
 
     private final Path folder;
 
@@ -59,7 +59,7 @@ final class SimBench {
     }
 
     /** Cards with devices in a group. */
-    private static double importInto(Clients rest, String target, int cards) {
+    static double importInto(Clients rest, String target, int cards) {
         write(rest, "PUT", TARGET + target, "{\"model\":\"aether\",\"version\":\"2.1.0\"}");
         write(rest, "PUT", "/aether/v2.1.x/" + target, """
                 {"traffic-class": [{"traffic-class-id": "best", "qci": 9, "arp": 9}],
@@ -144,7 +144,7 @@ final class SimBench {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    private static void write(Clients rest, String method, String path, String body) {
+    static void write(Clients rest, String method, String path, String body) {
         var answer = rest.rest(method, path, body, "");
         Preconditions.checkState(answer.status() < 300, "%s %s: %s", method, path, answer);
     }

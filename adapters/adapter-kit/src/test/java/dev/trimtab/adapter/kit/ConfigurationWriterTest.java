@@ -1,5 +1,16 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.codec.GnmiPaths;
+import java.util.Collections;
+import java.util.stream.Collectors;
+import java.util.IdentityHashMap;
+import java.util.stream.IntStream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import dev.trimtab.model.Path;
+import java.util.Set;
+import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.TypedValue;
+import dev.trimtab.proto.gnmi.Update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,6 +33,10 @@ class ConfigurationWriterTest {
           leaf mode { type string; }
           list own { key name; leaf name { type string; }
             leaf size { when "../name = 'a'"; type uint8; default 1; }
+                list rack { key name; leaf name { type string; }
+                  list port { key number; leaf number { type uint8; } leaf speed { type uint8; default 10; } }
+                  leaf room { type string; }
+                }
           }
           list other { key name; leaf name { type string; }
             leaf size { when "/s:mode = 'on'"; type uint8; default 2; }
@@ -48,6 +63,25 @@ class ConfigurationWriterTest {
         assertThat(second.at("/sites:own/0/size").asInt()).isOne();
         assertThat(first.at("/sites:other/0").has("size")).isFalse();
         assertThat(second.at("/sites:other/0/size").asInt()).isEqualTo(2);
+    }
+
+    @Test
+    void entryOfALongInnerListKeepsItsJson() {
+        var writer = new ConfigurationWriter(served);
+        var tree = new TargetTree(new TargetId("edge"), served);
+        String ports = IntStream.range(0, 100).mapToObj(number -> "{\"number\": " + number + "}").collect(Collectors.joining(","));
+        tree.candidate("{\"sites:own\": [{\"name\": \"a\", \"rack\": [{\"name\": \"r\", \"room\": \"x\", \"port\": [" + ports + "]}]}]}").commit();
+        JsonNode first = writer.write(tree.root().orElseThrow()).json().at("/sites:own/0/rack/0");
+
+        var speed = Update.newBuilder().setPath(GnmiPaths.encode(Path.parse("/own[name=a]/rack[name=r]/port[number=7]/speed"))).setVal(TypedValue.newBuilder().setUintVal(40));
+        NormalizedNode changed = tree.candidate(SetRequest.newBuilder().addUpdate(speed).build()).root();
+        JsonNode second = writer.write(changed).json().at("/sites:own/0/rack/0");
+
+        assertThat(second.fieldNames()).toIterable().containsExactly("name", "port", "room");
+        assertThat(second.findValuesAsText("speed")).hasSize(100).containsOnlyOnce("40").containsOnly("10", "40");
+        Set<JsonNode> same = Collections.newSetFromMap(new IdentityHashMap<>());
+        first.path("port").forEach(same::add);
+        assertThat(second.path("port").valueStream().filter(same::contains)).hasSize(99);
     }
 
     private ContainerNode root(String json) {

@@ -1,0 +1,120 @@
+package dev.trimtab.adapter.open5gs;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayList;
+import dev.trimtab.fixtures.open5gs.Attach;
+import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.BackendException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.bson.conversions.Bson;
+import org.bson.BsonDocument;
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.fake.FakeContext;
+import com.mongodb.client.model.Filters;
+import java.io.IOException;
+import dev.trimtab.adapter.kit.Inspector;
+import java.util.List;
+import java.util.Map;
+import com.mongodb.client.MongoCollection;
+import dev.trimtab.testing.Needs;
+import dev.trimtab.fixtures.open5gs.Operator;
+import java.util.Optional;
+import dev.trimtab.fixtures.open5gs.RealMongoDb;
+import dev.trimtab.fixtures.open5gs.SimulatedOpen5gs;
+import dev.trimtab.model.TargetId;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.TestInstance;
+import dev.trimtab.model.Violation;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.bson.json.JsonWriterSettings;
+import org.bson.json.JsonMode;
+import java.nio.file.Path;
+/** One MongoDB for a test class. Each test has a database, an adapter, a core and an enterprise of its own. */
+@Needs("mongod")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class DatabaseFixture {
+    static final TargetId ACME = new TargetId("acme");
+
+    RealMongoDb mongo;
+    String database;
+    MongoCollection<BsonDocument> subscribers;
+    SimulatedOpen5gs core;
+    FakeContext context;
+    Backend adapter;
+    Enterprise acme;
+    Path folder;
+    private int tests;
+
+    @BeforeAll
+    void startMongoDb(@TempDir Path data) {
+        mongo = new RealMongoDb(data);
+    }
+
+    @AfterAll
+    void stopMongoDb() {
+        mongo.close();
+    }
+
+    @BeforeEach
+    void start(@TempDir Path own) throws IOException {
+        folder = own;
+        database = "open5gs" + ++tests;
+        subscribers = mongo.subscribers(database);
+        core = new SimulatedOpen5gs(subscribers);
+        context = new FakeContext(Enterprise.MODEL, folder);
+        acme = new Enterprise(mongo.endpoint(database));
+        startAdapter();
+    }
+
+    void startAdapter() throws IOException {
+        adapter = new Open5gsAdapter().start(context);
+        adapter.resume(Map.of());
+    }
+
+    @AfterEach
+    void stop() {
+        adapter.close();
+        core.close();
+    }
+
+    void apply() throws BackendException {
+        adapter.apply(ACME, acme.configuration());
+    }
+
+    void undoTo(Configuration before) throws BackendException {
+        adapter.apply(ACME, before, new ChangeInfo(Optional.empty(), true, false));
+    }
+
+    void correct() throws BackendException {
+        adapter.prepareCorrection(ACME);
+        apply();
+    }
+
+    List<String> drift() throws BackendException {
+        return adapter.inspector().orElseThrow().drift(ACME, acme.configuration()).stream().map(one -> String.valueOf(one.found())).toList();
+    }
+
+    /** Answers what was left out. */
+    List<String> importAll() throws BackendException {
+        Inspector.Discovery found = adapter.inspector().orElseThrow().discover(ACME, acme.json());
+        acme.replace(found.configuration());
+        apply();
+        return found.leftOut().stream().map(Violation::message).toList();
+    }
+
+    Attach attach(int number) {
+        return core.attach(Operator.phone(number));
+    }
+
+    void edit(int number, Bson update) {
+        assertThat(subscribers.updateOne(Filters.eq("imsi", Operator.imsi(number)), update).getMatchedCount()).isOne();
+    }
+
+    /** With the types and the order of all fields. */
+    List<String> documents() {
+        return subscribers.find().map(document -> document.toJson(JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build())).into(new ArrayList<>());
+    }
+}

@@ -1,0 +1,104 @@
+package dev.trimtab.adapter.open5gs;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.bson.BsonDocument;
+import dev.trimtab.adapter.kit.Configuration;
+import java.util.stream.IntStream;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import dev.trimtab.fixtures.open5gs.Operator;
+import org.junit.jupiter.api.Test;
+import com.mongodb.client.model.Updates;
+import static org.assertj.core.api.Assertions.assertThat;
+class ImportTest extends DatabaseFixture {
+    @BeforeEach
+    void keepOnlyTheEndpoint() {
+        acme.at("").retain("site-id", "connectivity-service");
+        acme.json().remove("onf-traffic-class:traffic-class");
+    }
+
+    private void plant(int count) {
+        subscribers.insertMany(IntStream.range(0, count).mapToObj(Operator::subscriber).toList());
+    }
+
+    @Test
+    void equalSubscribersShareAGroupAndNoDocumentChanges() throws Exception {
+        plant(8);
+        edit(1, Updates.set("ambr.downlink", BsonDocument.parse("{value: 10, unit: 2}")));
+        edit(2, Updates.push("slice.0.session", Operator.session("5G.ims")));
+        edit(3, Updates.push("slice", BsonDocument.parse("{sst: 2, sd: 'AB', session: [%s]}".formatted(Operator.session("internet").toJson()))));
+        edit(4, Updates.combine(Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"), Updates.set("slice.0.session.0.ipv4_framed_routes", List.of("192.168.9.0/24", "192.168.7.0/24"))));
+        edit(5, Updates.combine(Updates.set("slice.0.session.0.ue.ipv4", "172.16.3.3"), Updates.set("msisdn", List.of("49151000", "49151001"))));
+        edit(6, Updates.combine(Updates.set("security.op", Operator.OPC), Updates.unset("security.opc"), Updates.set("security.amf", "9001")));
+        edit(7, Updates.set("imsi", "suspended-" + Operator.imsi(7)));
+        List<String> before = documents();
+        Configuration empty = acme.configuration();
+
+        assertThat(importAll()).containsExactly("imported subscribers whose PCC rules stay in the database only: 8");
+
+        assertThat(acme.at("").path("sim-card")).hasSize(8);
+        assertThat(acme.at("").path("device-group").valueStream().map(group -> group.path("device").size())).containsExactly(6, 1, 1, 1, 1);
+        assertThat(acme.at("/device-group/1/mbr").path("downlink").asText()).isEqualTo("10000000");
+        assertThat(acme.at("/sim-card/7").path(CardTranslation.STATUS).asText()).isEqualTo("suspended");
+        assertThat(drift()).isEmpty();
+        correct();
+        assertThat(documents()).isEqualTo(before);
+
+        JsonNode first = acme.json();
+        assertThat(importAll()).isEmpty();
+        assertThat(acme.json()).isEqualTo(first);
+
+        undoTo(empty);
+        assertThat(documents()).isEqualTo(before);
+    }
+
+    @Test
+    void whatDoesNotFitIsNamedAndStays() throws Exception {
+        plant(11);
+        edit(0, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"));
+        edit(1, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"));
+        edit(2, Updates.set("slice.0.session.0.qos.index", 82));
+        edit(3, Updates.set("ambr.uplink.value", 1e9));
+        edit(4, Updates.set("security.k", "secret"));
+        edit(5, Updates.set("slice.0.sst", 1L));
+        edit(6, Updates.set("slice.0.session.0.ipv4_framed_routes", List.of("192.168.7.1/24")));
+        edit(7, Updates.set("slice", List.of()));
+        edit(8, Updates.set("imsi", 1010000000008L));
+        subscribers.insertOne(Operator.subscriber(9));
+        edit(10, Updates.set("subscriber_status", 1));
+        List<String> before = documents();
+
+        assertThat(String.join("\n", importAll())).doesNotContain("secret").containsSubsequence(
+                "its imsi is no string", "01: the fixed address 10.45.0.5 is used twice", "02: the 5QI", "03: a bit rate", "04: k, and opc or op", "05: the sst",
+                "06: a framed route", "07: it has no slice", "09: there are 2 documents", "bars in 4G only");
+        assertThat(acme.at("").path("sim-card").findValuesAsText("imsi")).containsExactly(Operator.imsi(0), Operator.imsi(10));
+        assertThat(documents()).isEqualTo(before);
+    }
+
+    @Test
+    void secondImportTakesEditsAndNewcomersButSwitchesNoCardOn() throws Exception {
+        plant(3);
+        var _ = importAll();
+        acme.set("/sim-card/2", "{'trimtab-sim-cards:status': 'retired'}");
+        apply();
+        edit(1, Updates.set("slice.0.session.0.qos.index", 7));
+        subscribers.insertMany(List.of(Operator.subscriber(2), Operator.subscriber(3)));
+        List<String> before = documents();
+
+        assertThat(importAll()).anyMatch(line -> line.contains("02: it has service in the database, but not in the configuration"));
+
+        assertThat(acme.at("/device-group/0").findValuesAsText("device-id")).containsExactly("imsi-" + Operator.imsi(0), "imsi-" + Operator.imsi(2), "imsi-" + Operator.imsi(3));
+        assertThat(acme.at("/device-group/1").findValuesAsText("device-id")).containsExactly("imsi-" + Operator.imsi(1));
+        assertThat(documents()).isEqualTo(before);
+    }
+
+    @Test
+    void siteTakesOnlyTheImsisOfItsDefinition() throws Exception {
+        plant(2);
+        edit(1, Updates.set("imsi", "999700000000001"));
+        acme.set("", "{'imsi-definition': {'mcc': '999', 'mnc': '70', 'enterprise': 0, 'format': 'CCCNNSSSSSSSSSS'}}");
+
+        assertThat(importAll()).contains("subscribers whose IMSI fits the imsi-definition of no site: 1");
+        assertThat(acme.at("").path("sim-card").findValuesAsText("imsi")).containsExactly("999700000000001");
+    }
+}
