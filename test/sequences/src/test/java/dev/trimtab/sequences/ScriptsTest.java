@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /** Runs the scripts that lie beside the scenarios, with all invariants. */
 class ScriptsTest {
-    private static final Path MANUAL = Path.of(System.getProperty("trimtab.home"), "docs/concepts/ownership.md");
+    private static final Path MANUAL = Path.of(System.getProperty("trimtab.home"), "docs/reference/ownership.md");
 
     @TempDir
     private Path folder;
