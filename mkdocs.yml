@@ -27,83 +27,120 @@ nav:
       - tutorials/private-5g.md
       - tutorials/network-device.md
       - tutorials/rollout.md
-  - "How to: run it":
-      - how-to/install.md
-      - how-to/deploy.md
-      - how-to/run-a-server.md
-      - how-to/change-the-keys.md
-      - how-to/run-a-cluster.md
-      - how-to/upgrade.md
-      - how-to/manage-people.md
-      - how-to/sign-in-with-keycloak.md
-      - how-to/audit.md
-      - how-to/share-prometheus.md
-      - runbooks.md
-  - "How to: use it":
-      - how-to/use-the-portal.md
-      - how-to/use-the-command-line.md
-      - how-to/change-many-objects.md
-      - how-to/confirm-a-change.md
-      - how-to/connect-a-device.md
-      - how-to/operate-many-devices.md
-      - how-to/connect-a-netconf-device.md
-      - how-to/import-sim-cards.md
-      - how-to/onboard-devices.md
-      - how-to/create-slices.md
-      - how-to/roll-out-a-change.md
-      - how-to/connect-sd-ran.md
-      - how-to/move-from-roc.md
-  - "How to: extend it":
-      - how-to/add-a-model.md
-      - how-to/check-compatibility.md
-      - how-to/migrate-a-model.md
-      - how-to/offer-a-service.md
-      - how-to/write-a-workflow.md
-      - how-to/generate-a-client.md
-      - how-to/add-an-adapter.md
+  - How-to:
+      - Run Trimtab:
+          - how-to/install.md
+          - how-to/deploy.md
+          - how-to/run-a-server.md
+          - how-to/run-a-cluster.md
+          - how-to/back-up-and-restore.md
+          - how-to/upgrade.md
+          - how-to/change-the-keys.md
+          - how-to/send-alarms.md
+          - runbooks.md # not in how-to/, because deployed alerts link to docs/runbooks.md
+      - Control access:
+          - how-to/manage-people.md
+          - how-to/define-roles.md
+          - how-to/sign-in-with-keycloak.md
+          - how-to/audit.md
+          - how-to/share-prometheus.md
+      - Make changes:
+          - how-to/use-the-portal.md
+          - how-to/use-the-command-line.md
+          - how-to/change-many-objects.md
+          - how-to/confirm-a-change.md
+          - how-to/roll-out-a-change.md
+          - how-to/keep-configuration-in-git.md
+          - how-to/recover-from-git.md
+      - Manage devices and clusters:
+          - how-to/connect-a-device.md
+          - how-to/connect-a-netconf-device.md
+          - how-to/operate-many-devices.md
+          - how-to/deploy-helm-charts.md
+      - Run a 5G network:
+          - how-to/connect-sd-core.md
+          - how-to/connect-open5gs.md
+          - how-to/import-sim-cards.md
+          - how-to/erase-sim-keys.md
+          - how-to/onboard-devices.md
+          - how-to/create-slices.md
+          - how-to/isolate-a-slice.md
+          - how-to/measure-sd-core.md
+          - how-to/connect-sd-ran.md
+          - how-to/move-from-roc.md
+      - Automate:
+          - how-to/offer-a-service.md
+          - how-to/write-a-workflow.md
+          - how-to/write-a-control-loop.md
+          - how-to/generate-a-client.md
+      - Add models and adapters:
+          - how-to/add-a-model.md
+          - how-to/customise-the-portal.md
+          - how-to/check-compatibility.md
+          - how-to/migrate-a-model.md
+          - how-to/write-a-migration.md
+          - how-to/write-a-model-plugin.md
+          - how-to/implement-an-action.md
+          - how-to/add-an-adapter.md
+  - Concepts:
+      - concepts/how-it-fits.md
+      - concepts/transactions.md
+      - concepts/refused-writes.md
+      - concepts/approvals.md
+      - concepts/destructive-changes.md
+      - concepts/actions.md
+      - concepts/adapters.md
+      - concepts/credentials.md
+      - concepts/drift.md
+      - concepts/alarms.md
+      - concepts/dials.md
+      - concepts/ownership.md
+      - concepts/gitops.md
+      - concepts/latching.md
+      - concepts/services.md
+      - concepts/workflows.md
+      - concepts/rollouts.md
+      - concepts/loops.md
+  - Reference:
+      - reference/glossary.md
+      - Interfaces:
+          - reference/commands.md
+          - reference/rest.md
+          - reference/rest-operations.md
+          - reference/gnmi.md
+          - reference/admission.md
+          - reference/sync-states.md
+      - The server:
+          - reference/settings.md
+          - reference/alarms.md
+          - reference/monitoring.md
+          - reference/limits.md
+          - reference/capacity.md
+          - reference/performance.md
+          - reference/conformance.md
+      - Models and backends:
+          - reference/models.md
+          - reference/gnmi-devices.md
+          - reference/netconf.md
+          - reference/sd-core.md
+          - reference/open5gs.md
+          - reference/slices.md
+          - reference/lifecycle.md
+          - reference/provisioning.md
+          - reference/netbox.md
+          - reference/git.md
+      - Automation:
+          - reference/service-templates.md
+          - reference/service-commands.md
+          - reference/ownership.md
+          - reference/workflow-language.md
+          - reference/rollout-gates.md
+          - reference/git-files.md
+      - changelog.md
+  - Contributing:
+      - ARCHITECTURE.md
+      - reference/decisions.md
+      - contributing/run-the-tests.md
       - contributing/add-a-feature.md
       - contributing/add-an-endpoint.md
       - contributing/add-a-page.md
-      - contributing/run-the-tests.md
-  - Concepts:
-      - concepts/how-it-fits.md
-      - concepts/refused-writes.md
-      - concepts/adapters.md
-      - concepts/credentials.md
-      - concepts/approvals.md
-      - concepts/destructive-changes.md
-      - concepts/alarms.md
-      - concepts/dials.md
-      - concepts/services.md
-      - concepts/ownership.md
-      - concepts/loops.md
-      - concepts/workflows.md
-      - concepts/rollouts.md
-      - concepts/actions.md
-      - concepts/gitops.md
-      - concepts/latching.md
-      - ARCHITECTURE.md
-  - "Reference: models and adapters":
-      - reference/models.md
-      - reference/sd-core.md
-      - reference/slices.md
-      - reference/lifecycle.md
-      - reference/provisioning.md
-      - reference/netbox.md
-      - reference/git.md
-  - Reference:
-      - reference/commands.md
-      - reference/settings.md
-      - reference/rest.md
-      - reference/gnmi.md
-      - reference/service-templates.md
-      - reference/service-commands.md
-      - reference/admission.md
-      - reference/monitoring.md
-      - reference/limits.md
-      - reference/capacity.md
-      - reference/performance.md
-      - reference/conformance.md
-      - reference/glossary.md
-      - reference/decisions.md
-      - changelog.md

@@ -26,7 +26,8 @@ def on_files(files, config):
     for name, source in OUTSIDE.items():
         files.append(File.generated(config, name, content=source.read_text(encoding="utf-8")))
     files.append(File.generated(config, "manual.css", abs_src_path=str(Path(__file__).with_name("manual.css"))))
-    files.extend(redirects(files, config))
+    for page in redirects(files, config):
+        files.append(page)
     return files
 
 

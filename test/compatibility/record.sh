@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Records what later releases must keep, by running a built checkout of a release: docs/how-to/upgrade.md.
+# Records what later releases must keep, by running a built checkout of a release: docs/contributing/run-the-tests.md.
 #
 #   test/compatibility/record.sh CHECKOUT NUMBER
 #

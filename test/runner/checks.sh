@@ -28,7 +28,7 @@ define_check lint-shell ShellCheck .tools/bin/shellcheck 'test/lint/run shell'
 define_check lint-python 'ruff and mypy' .tools/bin/ruff 'test/lint/run python'
 define_check lint-yang yanglint yanglint test/tools/yang-lint
 define_check runner 'this command itself' '' test/runner/check.sh
-define_check references 'the generated references are current' '' 'test/tools/references --check'
+define_check references 'the generated references are current' python3 'test/tools/references --check'
 define_check manual 'the links and the navigation of the manual' .tools/bin/mkdocs './trimtab manual'
 define_check releases 'commands, settings and protocols of earlier releases' .tools/bin/buf test/compatibility/check.sh
 define_check example-services 'the tests of the example services' '' test_example_services

@@ -1,4 +1,4 @@
-/** Checks that the stored data and the interfaces of earlier releases keep working. See docs/how-to/upgrade.md. */
+/** Checks that the stored data and the interfaces of earlier releases keep working. See docs/contributing/run-the-tests.md. */
 @NullMarked
 package dev.trimtab.compatibility;
 

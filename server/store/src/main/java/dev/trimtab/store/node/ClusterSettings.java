@@ -28,7 +28,7 @@ public record ClusterSettings(
         int versionKnown) {
     /**
      * The newest cluster version of this release. A release raises it if it writes anything that the one before cannot apply: entries, snapshots,
-     * records, or nodes of built-in models. See docs/how-to/run-a-cluster.md.
+     * records, or nodes of built-in models. See docs/how-to/upgrade.md.
      */
     public static final int VERSION = 4;
 
