@@ -5,7 +5,7 @@ theme:
   name: readthedocs
   highlightjs: false # it would come from another host
   titles_only: false
-  navigation_depth: 2
+  navigation_depth: 3
 extra_css: [manual.css]
 hooks: [distribution/manual/hooks.py]
 markdown_extensions:
