@@ -4,9 +4,7 @@ openapi: 3.1.0
 info:
   title: Trimtab
   version: '1'
-  description: >-
-    Everything that does not depend on a model: targets, their data by path, transactions and the past, models, events. The resources of
-    each model have a document of their own; GET /openapi lists them all. Failures are problems (RFC 9457).
+  description: 'The operations that are the same for all models: targets, their data by path, transactions and history, models and events. Each model has its own document; GET /openapi lists them all. Errors are problem details (RFC 9457).'
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /
@@ -17,17 +15,17 @@ tags:
   - {name: session, description: Who you are.}
   - {name: people, description: 'Users and service accounts of this server, for administrators.'}
   - {name: targets, description: What can be configured.}
-  - {name: data, description: 'The configuration and state of targets, of whatever model.'}
-  - {name: transactions, description: 'Changes of any number of targets at once, and what was changed before.'}
+  - {name: data, description: The configuration and state of targets of any model.}
+  - {name: transactions, description: 'Atomic changes of one or more targets, and their history.'}
   - {name: change-sets, description: 'Drafts: changes that are kept on the server until you commit them together.'}
   - {name: workflows, description: 'Procedures of several steps that the server runs.'}
   - {name: git, description: 'Configuration as files, repositories, and who owns which value.'}
   - {name: change-requests, description: Changes that wait for reviewers.}
   - {name: approvals, description: Changes that need a second person.}
   - {name: models, description: The models that the server has loaded.}
-  - {name: events, description: 'What happens, as it happens.'}
-  - {name: audit, description: Who did or tried what.}
-  - {name: backup, description: Everything that the server keeps.}
+  - {name: events, description: Live event streams.}
+  - {name: audit, description: The audit log.}
+  - {name: backup, description: 'Backups of the server''s data, and its keys.'}
   - {name: documents, description: The OpenAPI documents.}
   - {name: health, description: For orchestrators.}
 
@@ -91,7 +89,7 @@ components:
       schema: {type: string, minLength: 1, maxLength: 4096}
     offset: {name: offset, in: query, description: How many to skip; for the next page., schema: {type: integer, minimum: 0, default: 0}}
     rows-limit: {name: limit, in: query, description: How many rows at most., schema: {type: integer, minimum: 1, maximum: 10000, default: 1000}}
-    rows-cursor: {name: cursor, in: query, description: '`next` of the page before.', schema: {type: string}}
+    rows-cursor: {name: cursor, in: query, description: The `next` value of the previous page., schema: {type: string}}
     rows-format: {name: format, in: query, description: 'CSV has all rows, and takes no limit or cursor.', schema: {type: string, enum: [json, csv], default: json}}
     required-path:
       name: path
@@ -101,14 +99,14 @@ components:
       schema: {type: string}
   responses:
     Throttled:
-      description: Too much at once; try again later.
+      description: Too many requests; try again later.
       headers:
         Retry-After: {description: After how many seconds., schema: {type: integer}}
       content:
         application/problem+json: {schema: {$ref: '#/components/schemas/ApiProblem'}}
   schemas:
     Value:
-      description: Any JSON, as the model of the target has it.
+      description: Any JSON that the target's model allows.
     Operation:
       type: object
       required: [operation, path]
@@ -117,9 +115,7 @@ components:
         operation:
           type: string
           enum: [create, update, replace, delete, allocate]
-          description: >-
-            Create fails where something is there; update merges the value; replace makes it exactly the value. Allocate gives a leaf
-            the next free value of its pool, after the other operations; its optional value is an object with `pool` and `length`.
+          description: Create fails if the node exists. Update merges the value. Replace replaces the node with the value. Allocate gives a leaf the next free value of its pool, after the other operations; its optional value is an object with `pool` and `length`.
         target: {type: string, description: Needed unless there is a selector.}
         selector: {type: string, maxLength: 4096, description: 'Only in a transaction, in place of `target`: each target that this label selector matches.'}
         path: {type: string, description: 'With keys, such as /site[site-id=berlin]. In a transaction, the key * is each entry that exists before it.'}

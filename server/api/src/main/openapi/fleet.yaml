@@ -6,9 +6,7 @@ paths:
       x-right: known
       tags: [data]
       summary: Find the entries of many targets that match a filter
-      description: >-
-        Reads the configuration and the state that was reported last, with defaults. A question that fits the model of no chosen
-        target is refused.
+      description: Reads the configuration and the last reported state, with defaults. The query is refused if it fits none of the selected targets' models.
       parameters:
         - {$ref: '#/components/parameters/selector'}
         - {name: path, in: query, required: true, description: 'A list, such as /interfaces/interface; or a container, or /.', schema: {type: string, maxLength: 1024}}
@@ -29,7 +27,7 @@ paths:
       operationId: getOverview
       x-right: known
       tags: [targets]
-      summary: Count the targets, and what is in them, by health
+      summary: Count the targets and their objects by health
       description: Counts only what you may read, from the state that was reported last. The hints of a model name its figures.
       parameters:
         - {name: target, in: query, description: Only this target., schema: {type: string}}
@@ -55,10 +53,10 @@ paths:
                         name: {type: string, description: 'What hints call such targets, such as Enterprises.'}
                         count: {type: integer}
                         sync:
-                          description: How many targets have each `sync` of the list below.
+                          description: The number of targets for each value of `sync`.
                           type: object
                           additionalProperties: {type: integer}
-                        figures: {type: array, description: Of all its targets together., items: {$ref: '#/components/schemas/Figure'}}
+                        figures: {type: array, description: The figures of all targets of this kind together., items: {$ref: '#/components/schemas/Figure'}}
                         targets:
                           description: At most 8, by name. Those that are not in sync are chosen first.
                           type: array
@@ -77,16 +75,14 @@ paths:
       x-right: guarded-change
       tags: [targets]
       summary: Add the devices of a CSV or XLSX file as targets
-      description: >-
-        One transaction. The file has at most 32 MiB and 20,000 devices; NetBox's export of devices is one. Each fault is a violation that
-        names its line and column, and nothing is stored.
+      description: Adds all devices in one transaction. The file has at most 32 MiB and 20,000 devices, and can be NetBox's export of devices. Each error is a violation that names its line and column. If there is an error, nothing is stored.
       parameters:
         - {name: defaults, in: query, description: 'For new targets, such as `model=openconfig,version=1.0.0,credentials=lab,label:region=north`.', schema: {type: string, maxLength: 4096}}
         - {name: columns, in: query, description: 'What columns mean, such as `OOB IP=address,Serial number=label:serial,Rack=ignore`.', schema: {type: string, maxLength: 4096}}
         - {name: sheet, in: query, description: 'Of a workbook; by default the first visible one that has a header.', schema: {type: string, maxLength: 255}}
         - {name: map-names, in: query, description: 'Makes valid names: small letters, and hyphens for other characters.', schema: {type: boolean}}
         - {name: skip-without-address, in: query, description: Leaves out rows whose address is empty., schema: {type: boolean}}
-        - {name: update, in: query, description: Gives existing targets the values of the file. Without it a difference is a fault., schema: {type: boolean}}
+        - {name: update, in: query, description: 'Updates existing targets with the values in the file. Without it, a difference is an error.', schema: {type: boolean}}
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
         - {$ref: '#/components/parameters/prefer'}
@@ -113,7 +109,7 @@ components:
       required: [title, path]
       properties:
         title: {type: string}
-        path: {type: string, description: 'A list, or a leaf whose sum the history of dials has.'}
+        path: {type: string, description: 'A list, or a leaf whose sum is in the history of dials.'}
         unknown: {type: integer, description: 'Of a list: its entries whose health is not known.'}
         uncounted: {type: integer, description: 'Of a list: the targets whose entries are not known, or hidden from you.'}
         counts:

@@ -5,7 +5,7 @@ paths:
       operationId: getLoginWays
       x-right: open
       tags: [session]
-      summary: How you can log in
+      summary: List the login methods
       security: [{}]
       responses:
         <<: *read
@@ -29,12 +29,12 @@ paths:
       parameters:
         - name: cookie
           in: query
-          description: Gives the token in the cookie trimtab-session instead of the answer, for pages in a browser.
+          description: Returns the token in the cookie trimtab-session instead of the body, for pages in a browser.
           schema: {type: boolean, default: false}
       responses:
         <<: *read
         '200':
-          description: The token, or who you are where it is in the cookie.
+          description: The token, or your identity if the token is in the cookie.
           headers:
             Set-Cookie: {description: Only with cookie=true., schema: {type: string}}
           content:
@@ -65,15 +65,15 @@ paths:
       x-right: open
       x-more-parameters: ['*']
       tags: [session]
-      summary: Where the identity provider sends the browser back
+      summary: Complete a login when the identity provider redirects the browser back
       security: [{}]
       parameters:
         - {name: state, in: query, description: As it was sent to the provider., schema: {type: string}}
-        - {name: code, in: query, description: What the provider gives for a login., schema: {type: string}}
+        - {name: code, in: query, description: The authorization code from the provider., schema: {type: string}}
       responses:
         <<: *read
         '302':
-          description: The page that was asked for, or the one to log in.
+          description: A redirect to the requested page, or to the login page.
           headers:
             Location: {schema: {type: string}}
             Set-Cookie: {description: The session., schema: {type: string}}
@@ -96,11 +96,11 @@ paths:
                 required: [address, complete-address, code, request, interval, lifetime]
                 properties:
                   address: {type: string, format: uri, description: The page to open.}
-                  complete-address: {type: string, format: uri, description: The same with the code in it.}
+                  complete-address: {type: string, format: uri, description: The address with the code included.}
                   code: {type: string, description: To be typed there.}
-                  request: {type: string, description: To ask for the token with.}
-                  interval: {type: integer, description: Wait at least so many seconds between two questions.}
-                  lifetime: {type: integer, description: After so many seconds it is too late.}
+                  request: {type: string, description: Send this value when you poll for the token.}
+                  interval: {type: integer, description: The minimum number of seconds between two polls.}
+                  lifetime: {type: integer, description: The number of seconds until the login request expires.}
         '429': {$ref: '#/components/responses/Throttled'}
   /api/v1/oidc/token:
     post:
@@ -140,12 +140,12 @@ paths:
       operationId: logout
       x-right: open
       tags: [session]
-      summary: End the token or the cookie that the request has
+      summary: Log out, and revoke the request's token or cookie
       security: [{}]
       responses:
         <<: *read
         '200':
-          description: It is good no more here. It ends at the identity provider when a browser opens the page.
+          description: The token is revoked on this server. The session at the identity provider ends when a browser opens the page.
           headers:
             Set-Cookie: {description: Removes the cookie., schema: {type: string}}
           content:
@@ -157,7 +157,7 @@ paths:
                 properties:
                   continue: {type: string, format: uri}
         '204':
-          description: It is good no more.
+          description: The token is revoked.
           headers:
             Set-Cookie: {description: Removes the cookie., schema: {type: string}}
         '403': {$ref: '#/components/responses/Denied'}
@@ -166,7 +166,7 @@ paths:
       operationId: getMe
       x-right: known
       tags: [session]
-      summary: Who you are
+      summary: Read your own identity
       responses:
         <<: *read
         '200':
@@ -179,7 +179,7 @@ paths:
       x-right: administers
       tags: [session]
       summary: Change your own password
-      description: Ends all your logins. The answer is that of a new one; if you came with a cookie, the new token is in the cookie.
+      description: Ends all your logins, and returns a new login. If the request had a cookie, the new token is in the cookie.
       requestBody:
         required: true
         content:
@@ -197,7 +197,7 @@ paths:
         '200':
           description: A new login.
           headers:
-            Set-Cookie: {description: Only for those who came with a cookie., schema: {type: string}}
+            Set-Cookie: {description: Only if the request had a cookie., schema: {type: string}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/Login'}}
         '403': {$ref: '#/components/responses/Denied'}
@@ -208,7 +208,7 @@ paths:
       x-right: guarded-read
       tags: [session]
       summary: List sessions and tokens, with their last use
-      description: Your own. Those of others are for administrators and auditors.
+      description: Lists your own. Only administrators and auditors can list those of other users.
       parameters:
         - {name: user, in: query, description: 'Whose; `*` for everybody''s.', schema: {type: string, maxLength: 256}}
         - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 1, maximum: 10000, default: 1000}}
@@ -232,13 +232,13 @@ paths:
       x-right: administers
       tags: [session]
       summary: End all sessions and tokens of one user or service account
-      description: Your own. Those of others are for administrators.
+      description: You can end your own. Only administrators can end those of other users.
       parameters:
         - {name: user, in: query, required: true, description: Whose., schema: {type: string, maxLength: 256}}
       responses:
         <<: *read-one
         '200':
-          description: They are good no more.
+          description: The sessions and tokens are revoked.
           content:
             application/json:
               schema:
@@ -258,20 +258,19 @@ paths:
       summary: End one session, or revoke one token
       responses:
         <<: *read-one
-        '204': {description: It is good no more.}
+        '204': {description: The token is revoked.}
   /api/v1/rights:
     get:
       operationId: getRights
       x-right: guarded-read
       tags: [people]
-      summary: Ask what you may do at a place, and why
-      description: >-
-        A client offers only what is allowed. With `user` or `groups` it is about somebody else, for those who may see what others may do.
+      summary: Read your rights at a path, with the reasons
+      description: Lets a client offer only the allowed actions. With `user` or `groups`, it returns another user's rights, if you may see them.
       parameters:
         - {name: target, in: query, required: true, description: Name of the target; it need not exist., schema: {type: string}}
         - {$ref: '#/components/parameters/path'}
         - {name: user, in: query, description: Name of a user or service account of this server., schema: {type: string}}
-        - {name: groups, in: query, description: 'Groups with commas between them: somebody who is in exactly these.', schema: {type: string}}
+        - {name: groups, in: query, description: Comma-separated groups. Checks a user who is in exactly these groups., schema: {type: string}}
       responses:
         <<: *read-one
         '200':
@@ -337,7 +336,7 @@ paths:
       x-right: administers
       tags: [people]
       summary: Change a user's groups or description, or disable the user
-      description: Takes effect at once, also for logins that were given out before. The last administrator cannot be changed.
+      description: Takes effect at once, also for existing logins. The last administrator cannot be changed.
       requestBody: &account-changes
         required: true
         content:
@@ -361,7 +360,7 @@ paths:
       operationId: setPassword
       x-right: administers
       tags: [people]
-      summary: Give a user another password
+      summary: Set a user's password
       requestBody:
         description: Without a password the server chooses one.
         content:
@@ -385,7 +384,7 @@ paths:
                 properties:
                   name: {type: string}
                   password: {type: string}
-                  warning: {type: string, description: That the new password is easy to guess.}
+                  warning: {type: string, description: A warning if the new password is easy to guess.}
         '403': {$ref: '#/components/responses/Denied'}
   /api/v1/service-accounts:
     get:
@@ -468,8 +467,8 @@ paths:
               additionalProperties: false
               required: [name]
               properties:
-                name: {type: string, maxLength: 64, description: Tells it from the account's others.}
-                days: {type: integer, minimum: 1, maximum: 3650, default: 90, description: How long it is good.}
+                name: {type: string, maxLength: 64, description: 'The token''s name, unique in the account.'}
+                days: {type: integer, minimum: 1, maximum: 3650, default: 90, description: How many days the token is valid.}
       responses:
         <<: *read-one
         '201':
@@ -490,14 +489,14 @@ paths:
       summary: Revoke a token
       responses:
         <<: *read-one
-        '204': {description: It is good no more.}
+        '204': {description: The token is revoked.}
         '403': {$ref: '#/components/responses/Denied'}
   /api/v1/audit:
     get:
       operationId: listAuditEvents
       x-right: known
       tags: [audit]
-      summary: List who did or tried what, the newest first
+      summary: Read the audit log, newest first
       description: Only for auditors and administrators.
       parameters:
         - name: limit
@@ -519,7 +518,7 @@ paths:
           in: query
           description: Only what ended so.
           schema: {type: string, enum: [done, denied, failed, unknown]}
-        - {name: text, in: query, description: 'Only what has this in it, such as a path or the name of a target.', schema: {type: string}}
+        - {name: text, in: query, description: 'Only events that contain this text, such as a path or the name of a target.', schema: {type: string}}
         - name: since
           in: query
           description: Only what happened at this time or later.
@@ -541,10 +540,10 @@ paths:
                 properties:
                   events: {type: array, items: {$ref: '#/components/schemas/AuditEvent'}}
                   next: {type: integer, format: int64, description: The `before` of the next page; left out on the last.}
-                  unreachable: {type: array, items: {type: string}, description: 'The nodes of a cluster that do not answer. Their events are found as far as they were copied.'}
+                  unreachable: {type: array, items: {type: string}, description: The nodes of a cluster that do not answer. Only their events that were already copied are found.}
                   missing:
                     type: array
-                    description: The times of which events are gone or may be, at most 100, the newest first.
+                    description: The periods whose events are or may be lost. At most 100, newest first.
                     items:
                       title: AuditGap
                       type: object
@@ -565,7 +564,7 @@ components:
         type: {type: string, enum: [Bearer]}
         name: {type: string, description: Who logged in; only with the cookie.}
         expires: {type: string, format: date-time}
-        warning: {type: string, description: That the new password is easy to guess.}
+        warning: {type: string, description: A warning if the new password is easy to guess.}
     Session:
       type: object
       required: [id, kind, user, current]
@@ -573,7 +572,7 @@ components:
         id: {type: string}
         kind: {type: string, enum: [login, provider, token], description: 'With a password, through the identity provider, or of a service account.'}
         user: {type: string}
-        current: {type: boolean, description: Whether this request has come with it.}
+        current: {type: boolean, description: Whether the current request uses this session.}
         name: {type: string, description: Of a token.}
         created: {type: string, format: date-time}
         expires: {type: string, format: date-time}
@@ -587,13 +586,13 @@ components:
         node: {type: string, description: 'In a cluster, the member whose audit log has it. Each has numbers and hashes of its own.'}
         time: {type: string, format: date-time}
         user: {type: string, description: Empty for somebody whom the server does not know.}
-        method: {type: string, description: 'How they proved it, such as password.'}
-        edge: {type: string, description: 'Through what: rest, gnmi, or the server itself.'}
+        method: {type: string, description: 'The authentication method, such as password.'}
+        edge: {type: string, description: 'The API that was used (rest or gnmi), or the server itself.'}
         address: {type: string}
         action: {type: string, enum: [sign-in, read, change, rollback, administer, call]}
         outcome: {type: string, enum: [done, denied, failed, unknown]}
         what: {type: array, items: {type: string}, maxItems: 20}
-        count: {type: integer, description: 'How many things it was; `what` has the first ones.'}
+        count: {type: integer, description: The number of affected items; `what` has the first of them.}
         targets: {type: array, items: {type: string}, maxItems: 1000, description: 'The targets of a change, if `what` does not name them all. Further events have the rest.'}
         transaction: {type: integer, format: int64}
         recovered: {type: boolean, description: 'Made from the transaction, because its event was lost; `method`, `edge` and `address` are empty.'}
@@ -620,10 +619,10 @@ components:
           items: {type: string, maxLength: 128}
           maxItems: 100
           uniqueItems: true
-          description: What the user may do follows from these.
-        disabled: {type: boolean, description: Whether the user is refused.}
-        password: {type: string, description: Only where the server has just chosen it.}
-        warning: {type: string, description: That the new password is easy to guess.}
+          description: The groups that decide the user's rights.
+        disabled: {type: boolean, description: Whether the user is blocked.}
+        password: {type: string, description: Only present if the server has just generated it.}
+        warning: {type: string, description: A warning if the new password is easy to guess.}
     Rights:
       type: object
       required: [user, target, path, rights]
@@ -642,10 +641,10 @@ components:
               access: &access
                 type: string
                 enum: [all, some, none]
-                description: 'How much of the place and what is below it. With `some`, ask about the places below.'
+                description: How much of the path and its descendants is allowed. With `some`, ask about the paths below.
               reasons:
                 type: array
-                description: What each role says; empty where none speaks of the place.
+                description: The verdict of each role; empty if no role covers the path.
                 items:
                   x-record: RightReason
                   type: object
@@ -656,7 +655,7 @@ components:
                     access: *access
                     rules:
                       type: array
-                      description: Those that decide, the heaviest first.
+                      description: The deciding rules, highest priority first.
                       items:
                         x-record: RightRule
                         type: object
@@ -669,7 +668,7 @@ components:
       additionalProperties: false
       required: [name]
       properties:
-        name: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$', description: No service account may have the same.}
+        name: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$', description: Must differ from the names of all service accounts.}
         password: {$ref: '#/components/schemas/Password'}
         description: {type: string, maxLength: 200}
         groups: *groups
@@ -697,7 +696,7 @@ components:
       additionalProperties: false
       required: [name]
       properties:
-        name: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$', description: No user may have the same.}
+        name: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$', description: Must differ from the names of all users.}
         description: {type: string, maxLength: 200}
         groups: *groups
         disabled: {type: boolean, default: false}

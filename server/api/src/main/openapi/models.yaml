@@ -37,7 +37,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [models]
-      summary: Read what the server knows of a model
+      summary: Read a model's details and status
       responses:
         <<: *read-one
         '200':
@@ -62,7 +62,7 @@ paths:
       operationId: removeModel
       x-right: known
       tags: [models]
-      summary: Remove a model that no target has
+      summary: Remove a model that no target uses
       parameters: *transaction-options
       responses: *change
   /api/v1/models/{model}/{version}/schema:
@@ -81,7 +81,7 @@ paths:
       responses:
         <<: *read-one
         '200':
-          description: The schema. Containers below the node are whole, lists are named only.
+          description: The schema. It includes containers below the node in full, and lists only by name.
           content:
             application/json: {schema: {$ref: '#/components/schemas/NodeSchema'}}
   /api/v1/models/{model}/{version}/nodes:
@@ -230,7 +230,7 @@ components:
               yang: {type: string, format: uri-reference, description: Where its text is.}
         state:
           type: object
-          description: What the server observes of the model's code.
+          description: The status of the model's plugin.
     ModelSource:
       type: object
       description: The entry of the model in the configuration of the target system, whose document describes it in full.
@@ -260,16 +260,16 @@ components:
           items: {$ref: '#/components/schemas/MenuHint'}
     Hint:
       type: object
-      description: How people want to see a node.
+      description: How a node is displayed.
       properties: &hint
-        plural: {type: string, description: What several of it are called.}
+        plural: {type: string, description: The plural of the node's display name.}
         icon: {type: string, enum: [place, flow, group, device, card, antenna, application, template, gauge]}
         menu: {type: integer, description: 'Its place in the menu, from above.'}
         first: {type: array, items: {type: string}, description: Members that come first.}
         column: {type: array, items: {type: string}, description: 'Of a list: the members that its table shows.'}
         left: {type: string, description: A list in the entry that is drawn to its left.}
         right: {type: string, description: A list in the entry that is drawn to its right.}
-        template: {type: string, description: 'Of a list: the list whose entries a new entry can begin from.'}
+        template: {type: string, description: 'For a list, the list whose entries are templates for a new entry.'}
         guide: {type: object, additionalProperties: true, description: 'Of a list: a short form that makes an entry with all that it needs. See /system/hints/hint/guide.'}
         setup: {type: array, items: {type: string}, description: 'Of the root: the lists whose guides lead through an empty target.'}
         adapter: {type: string, description: 'Of the root: the adapter that the setup gives a new target.'}

@@ -22,7 +22,7 @@ paths:
       operationId: createChangeSet
       x-right: known
       tags: [change-sets]
-      summary: Begin a change set
+      summary: Create a change set
       requestBody: &title
         content:
           application/json:
@@ -63,7 +63,7 @@ paths:
       operationId: renameChangeSet
       x-right: known
       tags: [change-sets]
-      summary: Give a change set another title
+      summary: Rename a change set
       requestBody: *title
       responses:
         <<: *read-one
@@ -85,10 +85,8 @@ paths:
       operationId: addOperations
       x-right: guarded-change
       tags: [change-sets]
-      summary: Add operations at the end
-      description: >-
-        Types, paths and your rights are checked, constraints are not. An operation that is overwritten by a later one is taken out. To add an
-        operation again settles its conflict.
+      summary: Append operations to a change set
+      description: Types, paths and your rights are checked, but constraints are not. An operation that a later operation overwrites is removed. Adding an operation again resolves its conflict.
       requestBody:
         required: true
         content:
@@ -103,7 +101,7 @@ paths:
       operationId: restorePlace
       x-right: known
       tags: [change-sets]
-      summary: Leave a place as it is, and what is below it
+      summary: Drop a change set's changes at and below a path
       parameters:
         - name: target
           in: query
@@ -128,7 +126,7 @@ paths:
       operationId: removeOperation
       x-right: known
       tags: [change-sets]
-      summary: Take an operation out
+      summary: Remove an operation from a change set
       responses: *edited
   /api/v1/change-sets/{id}/review:
     parameters: *change-set
@@ -136,7 +134,7 @@ paths:
       operationId: reviewChangeSet
       x-right: known
       tags: [change-sets]
-      summary: See what a change set would lead to, and what is wrong with it
+      summary: Preview and validate a change set
       responses:
         <<: *read-one
         '200':
@@ -149,7 +147,7 @@ paths:
       operationId: commitChangeSet
       x-right: known
       tags: [change-sets]
-      summary: Make all changes as one transaction; the change set is gone then
+      summary: Commit a change set as one transaction, and delete the change set
       parameters:
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
@@ -174,7 +172,7 @@ paths:
         <<: *change
         '201': {$ref: '#/components/responses/Created'}
         '409':
-          description: Others have changed the same places meanwhile, or the change set is empty.
+          description: Others have changed the same paths meanwhile, or the change set is empty.
           content:
             application/problem+json: {schema: {$ref: '#/components/schemas/ConflictsProblem'}}
   /api/v1/approvals:
@@ -182,7 +180,7 @@ paths:
       operationId: listApprovals
       x-right: known
       tags: [approvals]
-      summary: List the requests for approval that you have made or may read all of
+      summary: List the approval requests that you made or may read completely
       parameters: &request-list
         - {name: status, in: query, description: 'Only those with one of these, such as `waiting,approved`.', schema: {type: string}}
         - {$ref: '#/components/parameters/selector'}
@@ -200,12 +198,12 @@ paths:
                 required: [approvals]
                 properties:
                   approvals: {type: array, items: {$ref: '#/components/schemas/Approval'}}
-                  total: {type: integer, description: 'With a limit: how many all pages have together.'}
+                  total: {type: integer, description: 'With a limit, the number of items on all pages.'}
     post:
       operationId: requestApproval
       x-right: administers
       tags: [approvals]
-      summary: Ask for the approval of what a change set changes now
+      summary: Request approval for the current content of a change set
       requestBody:
         required: true
         content:
@@ -302,7 +300,7 @@ paths:
       operationId: listChangeRequests
       x-right: known
       tags: [change-requests]
-      summary: List the change requests that you have made or may read all of
+      summary: List the change requests that you made or may read completely
       parameters: *request-list
       responses:
         <<: *read-one
@@ -316,12 +314,12 @@ paths:
                 required: [changeRequests]
                 properties:
                   changeRequests: {type: array, items: {$ref: '#/components/schemas/Approval'}}
-                  total: {type: integer, description: 'With a limit: how many all pages have together.'}
+                  total: {type: integer, description: 'With a limit, the number of items on all pages.'}
     post:
       operationId: createChangeRequest
       x-right: administers
       tags: [change-requests]
-      summary: Ask for the approval of what a change set changes now
+      summary: Request approval for the current content of a change set
       requestBody:
         required: true
         content:
@@ -386,7 +384,7 @@ paths:
       operationId: rejectChangeRequest
       x-right: administers
       tags: [change-requests]
-      summary: Reject somebody else's request; a proposal is gone then
+      summary: Reject somebody else's request; a rejected proposal is deleted
       requestBody:
         content:
           application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
@@ -496,26 +494,26 @@ components:
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What it would do now that an undo cannot repair; only where one open request is read.'}
         warnings: {type: array, items: {type: string}, description: 'Why no known user can approve it, and the warnings of a dry run; only where one open request is read.'}
         not-in-effect: {type: array, items: {$ref: '#/components/schemas/ApiIneffective'}, description: 'As in the answer to a dry run; only where one open request is read.'}
-        transaction: {type: integer, format: int64, description: That it became; only where one request is read.}
+        transaction: {type: integer, format: int64, description: The transaction that committed the request; only when a single request is read.}
     PlannedChange:
       type: object
       required: [number, operation, target, path]
       properties:
-        number: {type: integer, description: Stays when others are taken out.}
+        number: {type: integer, description: Does not change when other operations are removed.}
         operation: {type: string, enum: [create, update, replace, delete, allocate]}
         target: {type: string}
         path: {type: string}
         value: {$ref: '#/components/schemas/Value'}
         before:
-          description: What stood there when it was added; of an update only what it writes to. Left out where nothing did.
+          description: The value when the operation was added. For an update, only the parts that it writes. Left out if there was no value.
     Review:
       type: object
       required: [edits, violations, conflicts, valid]
       properties:
-        approvalRules: {type: array, description: The rules that want a second person for it; left out where none does., items: {$ref: '#/components/schemas/ApprovalRule'}}
+        approvalRules: {type: array, description: The rules that require a second person; left out if there are none., items: {$ref: '#/components/schemas/ApprovalRule'}}
         edits:
           type: array
-          description: What would change, as in a transaction; what is typed several times is there once.
+          description: The edits that a commit would make, as in a transaction. A value that is set several times appears once.
           items:
             type: object
             required: [target, path]
@@ -542,7 +540,7 @@ components:
             type: object
             required: [target, rule, message]
             properties:
-              operation: {type: integer, description: Number of the operation that is to blame; left out where none is alone.}
+              operation: {type: integer, description: Number of the operation that causes the violation; left out if no single operation does.}
               target: {type: string}
               path: {type: string}
               rule: {type: string}
@@ -556,16 +554,16 @@ components:
         warnings: {type: array, items: {type: string}, description: As in the answer to a dry run.}
         not-in-effect: {type: array, items: {$ref: '#/components/schemas/ApiIneffective'}, description: As in the answer to a dry run.}
         transfers: {type: array, items: {$ref: '#/components/schemas/ApiTransfer'}, description: As in the answer to a dry run.}
-        valid: {type: boolean, description: Whether there are no violations. What an admission check would refuse is one.}
+        valid: {type: boolean, description: Whether there are no violations. A refusal by an admission check counts as a violation.}
     ChangeSetConflict:
       type: object
       required: [target, path]
       properties:
         target: {type: string}
         path: {type: string}
-        before: {description: What stood there when the change was added.}
-        now: {description: What somebody else has made of it.}
-        mine: {description: What the change set would make of it.}
+        before: {description: The value when the change was added.}
+        now: {description: 'The current value, which somebody else has set.'}
+        mine: {description: The value that the change set would set.}
     ConflictsProblem:
       type: object
       required: [type, title, status, detail]
@@ -576,4 +574,4 @@ components:
         detail: {type: string}
         instance: {type: string}
         conflicts: {type: array, items: {$ref: '#/components/schemas/ChangeSetConflict'}}
-        check: {type: string, description: The check that blocks a change without a mistake.}
+        check: {type: string, description: The admission check that blocks an otherwise valid change.}

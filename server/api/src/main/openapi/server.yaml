@@ -6,8 +6,7 @@ paths:
       x-right: administers
       tags: [backup]
       summary: Take a backup
-      description: >-
-        Everything that the server keeps at one moment, for 'trimtab restore'. Only for administrators of all targets. One backup at a time.
+      description: A consistent copy of all the server's data, for 'trimtab restore'. Only for administrators of all targets. One backup can run at a time.
       responses:
         <<: *read
         '200':
@@ -21,11 +20,11 @@ paths:
       operationId: getHealth
       x-right: open
       tags: [health]
-      summary: Ask whether the server works
+      summary: Check the server's health
       security: [{}]
       responses:
         '200':
-          description: It takes requests. Only `/api/v1/health` says `degraded`, while some background work fails.
+          description: The server accepts requests. Only `/api/v1/health` reports `degraded`, while some background work fails.
           content:
             application/json:
               schema:
@@ -36,7 +35,7 @@ paths:
                   status: {type: string, enum: [up, degraded]}
         '400': {$ref: '#/components/responses/Malformed'}
         '503':
-          description: It is stopping, or changes cannot reach their backends. `/api/v1/live` never says so.
+          description: The server is stopping, or changes cannot reach their backends. `/api/v1/live` never returns this.
           content:
             application/json:
               schema:
@@ -51,13 +50,13 @@ paths:
       <<: *health
       operationId: getReady
       x-right: open
-      summary: Ask whether the server takes requests
+      summary: Check whether the server is ready for requests
   /api/v1/live:
     get:
       <<: *health
       operationId: getLive
       x-right: open
-      summary: Ask whether the process lives
+      summary: Check whether the process is alive
   /api/v1/cluster:
     get:
       operationId: getCluster
@@ -79,7 +78,7 @@ paths:
                   cluster: {type: string, description: Its id.}
                   leader: {type: string, description: The name of the member that leads.}
                   version: {type: integer, description: The cluster version in which it writes.}
-                  quorum: {type: integer, description: How many members a majority is.}
+                  quorum: {type: integer, description: The number of members that make a majority.}
                   may-fail: {type: integer, description: How many more members may fail before the cluster stops.}
                   nodes:
                     type: array
@@ -93,14 +92,14 @@ paths:
                         role: {type: string, enum: [leader, follower, joining, waiting, removed, unreachable]}
                         ready: {type: boolean, description: Whether it knows the leader and has applied the log.}
                         term: {type: integer, format: int64, description: Its Raft term.}
-                        transaction: {type: integer, format: int64, description: The newest one that it has.}
+                        transaction: {type: integer, format: int64, description: The newest transaction that the node has.}
                         release: {type: string}
                         version: {type: integer, description: The newest cluster version that it knows.}
                         problem: {type: string, description: Empty if it has none.}
                         lacks: {type: array, items: {type: string}, description: Up to 20 plugins and credentials that another member has in its folders.}
-                        warnings: {type: array, items: {type: string}, description: 'Sentences on what it lacks, its clock and its certificates.'}
+                        warnings: {type: array, items: {type: string}, description: 'Warnings about the node''s missing files, clock and certificates.'}
                         certificates: {type: array, items: {$ref: '#/components/schemas/CertificateEnd'}}
-                  certificates: {type: array, items: {$ref: '#/components/schemas/CertificateEnd'}, description: Those of a single node.}
+                  certificates: {type: array, items: {$ref: '#/components/schemas/CertificateEnd'}, description: The certificates of a single node.}
   /api/v1/controllers:
     get:
       operationId: listControllers

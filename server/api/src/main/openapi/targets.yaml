@@ -12,9 +12,9 @@ paths:
         - {$ref: '#/components/parameters/selector'}
         - {name: search, in: query, description: Only those with this text in their name., schema: {type: string, maxLength: 63}}
         - {name: sync, in: query, description: 'Only those whose `state.sync` is one of these, such as `drifted,unreachable`.', schema: {type: string}}
-        - {name: details, in: query, description: 'With settings, labels and state, as where one target is read.', schema: {type: boolean, default: false}}
+        - {name: details, in: query, description: 'Includes settings, labels and state, as when a single target is read.', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/limit'}
-        - {name: cursor, in: query, description: '`next` of the page before.', schema: {type: string}}
+        - {name: cursor, in: query, description: The `next` value of the previous page., schema: {type: string}}
       responses:
         <<: *read-one
         '200':
@@ -28,7 +28,7 @@ paths:
                 properties:
                   targets: {type: array, items: {$ref: '#/components/schemas/Target'}}
                   loading: {type: array, items: {type: string}, description: Targets whose model is still being loaded.}
-                  count: {type: integer, description: 'With a limit: how many all pages have together.'}
+                  count: {type: integer, description: 'With a limit, the number of items on all pages.'}
                   next: {type: string, description: The `cursor` of the next page; left out on the last.}
     post:
       operationId: addTarget
@@ -58,7 +58,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [targets]
-      summary: Read what the server knows of a target
+      summary: Read a target's settings and status
       parameters: [{$ref: '#/components/parameters/change-set'}]
       responses:
         <<: *read-one
@@ -92,7 +92,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [targets]
-      summary: List what an adapter does not send as it is configured, and why
+      summary: List the values that an adapter does not send or sends differently, and why
       parameters:
         - name: path
           in: query
@@ -111,7 +111,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [targets]
-      summary: Compare what a backend has with what it was given
+      summary: Check a backend for drift
       responses:
         <<: *read-one
         '200':
@@ -125,14 +125,14 @@ paths:
       x-right: administers
       x-cacheable: true
       tags: [targets]
-      summary: Give a backend its configuration again
-      description: That ends a hold after a restore.
+      summary: Correct drift by resending the configuration
+      description: This also ends a hold after a restore.
       parameters:
-        - &free-values {name: free-values, in: query, description: Lets pools hand out again the values that the backend used at a restore., schema: {type: boolean}}
+        - &free-values {name: free-values, in: query, description: Lets pools allocate the values again that were found on the backend after a restore., schema: {type: boolean}}
       responses:
         <<: *read-one
         '202':
-          description: It gets it as soon as there is a connection.
+          description: The backend gets the configuration as soon as it is connected.
           content:
             application/json:
               schema:
@@ -148,7 +148,7 @@ paths:
       operationId: adoptDrift
       x-right: known
       tags: [targets]
-      summary: Make what a backend has the configuration
+      summary: Adopt a backend's drift into the configuration
       parameters: *write-options
       responses: *write
   /api/v1/targets/{target}/import:
@@ -158,7 +158,7 @@ paths:
       x-right: guarded-read
       x-cacheable: true
       tags: [targets]
-      summary: Read what a backend has configured, as an import would take it
+      summary: Preview the import of a backend's configuration
       parameters:
         - &import-backend {name: backend, in: query, description: Which of the target's backends; needed where it has several., schema: {type: string, maxLength: 63}}
       responses:
@@ -189,7 +189,7 @@ paths:
       operationId: importConfiguration
       x-right: guarded-change
       tags: [targets]
-      summary: Make all that a backend has configured the configuration
+      summary: Import a backend's whole configuration
       parameters:
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
@@ -207,7 +207,7 @@ paths:
       x-right: guarded-read
       x-cacheable: true
       tags: [targets]
-      summary: Read how far an import is
+      summary: Read the progress of an import
       parameters:
         - *import-backend
       responses:
@@ -228,11 +228,11 @@ paths:
       operationId: compareSelected
       x-right: known
       tags: [targets]
-      summary: Compare the backends of the targets that a selector matches
-      description: A request does one page of the targets, and leaves out those without a backend. `selector` is required.
+      summary: Check the targets that a selector matches for drift
+      description: Each request handles one page of targets, and skips targets without a backend. `selector` is required.
       parameters:
         - {$ref: '#/components/parameters/selector'}
-        - &backends-limit {name: limit, in: query, description: How many targets this request does., schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+        - &backends-limit {name: limit, in: query, description: How many targets this request handles., schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
         - &backends-after {name: after, in: query, description: The `next` of the page before., schema: {type: string}}
       responses: &backend-outcomes
         <<: *read-one
@@ -246,8 +246,8 @@ paths:
       operationId: correctSelected
       x-right: known
       tags: [targets]
-      summary: Give the backends of the targets that a selector matches their configuration again
-      description: &by-pages A request does one page. The first page is refused unless you may change all of every selected target.
+      summary: Correct the drift of the targets that a selector matches
+      description: &by-pages Each request handles one page of targets. The first page is refused unless you may change every selected target completely.
       parameters: [{$ref: '#/components/parameters/selector'}, *backends-limit, *backends-after, *free-values]
       responses: *backend-outcomes
   /api/v1/drift/adopt:
@@ -310,13 +310,13 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [data]
-      summary: List values that a leaf may get
+      summary: List the allowed values of a leaf
       parameters: &pick-parameters
         - {$ref: '#/components/parameters/required-path'}
         - {$ref: '#/components/parameters/change-set'}
         - name: prefix
           in: query
-          description: Only values that begin so.
+          description: Only values with this prefix.
           schema: {type: string}
         - name: limit
           in: query
@@ -330,7 +330,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [data]
-      summary: List values that a leaf may get after some operations
+      summary: List the allowed values of a leaf after some operations
       description: For a reference whose predicate reads other fields of a form. Nothing is changed.
       parameters: *pick-parameters
       requestBody: *tried-out
@@ -343,7 +343,7 @@ paths:
       x-cacheable: true
       tags: [data]
       summary: List the members of a node that would not apply after some operations
-      description: Their `when` is false, or another case of their choice is taken. Nothing is changed.
+      description: A member does not apply if its `when` is false, or if another case of its choice is selected. Nothing is changed.
       parameters:
         - {$ref: '#/components/parameters/required-path'}
         - {$ref: '#/components/parameters/change-set'}
@@ -368,7 +368,7 @@ paths:
       x-cacheable: true
       tags: [data]
       summary: Read the value that a leaf would have after some operations
-      description: With an operation `allocate` that is the next free value, even while a form is incomplete. Nothing is changed or reserved.
+      description: With an `allocate` operation, it returns the next free value, even while a form is incomplete. Nothing is changed or reserved.
       parameters:
         - {$ref: '#/components/parameters/required-path'}
         - {$ref: '#/components/parameters/change-set'}
@@ -423,7 +423,7 @@ paths:
       operationId: replaceData
       x-right: conditional
       tags: [data]
-      summary: Make a node exactly what the body says
+      summary: Replace a node with the body
       parameters: *write-options
       requestBody: &value
         required: true
@@ -502,7 +502,7 @@ paths:
       x-right: known
       tags: [data]
       summary: Call a YANG action or RPC
-      description: The path is that of the node, and then the name of the action. Each request is carried out, so do not repeat it blindly.
+      description: The path is the node's path, followed by the name of the action. Every request runs the action, so a retry may run it twice.
       parameters:
         - {$ref: '#/components/parameters/required-path'}
         - {name: Prefer, in: header, description: 'With request-approval, a call that needs a second person is kept as a request for approval.', schema: {type: string}}
@@ -523,7 +523,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [data]
-      summary: Find out who refers to an object
+      summary: List the references to an object
       parameters:
         - {$ref: '#/components/parameters/required-path'}
         - {$ref: '#/components/parameters/revision'}
@@ -531,7 +531,7 @@ paths:
       responses:
         <<: *read-one
         '200':
-          description: The leaves that would refer to nothing without it.
+          description: The leaves that refer to the object.
           content:
             application/json:
               schema:
@@ -559,7 +559,7 @@ paths:
                         target: {type: string}
                         path: {type: string}
                         value: {type: string}
-                  more: {type: boolean, description: Whether there are others besides.}
+                  more: {type: boolean, description: Whether there are more references.}
   /api/v1/search:
     get:
       operationId: search
@@ -571,7 +571,7 @@ paths:
         - name: q
           in: query
           required: true
-          description: The text; capitals do not matter. An IP or MAC address is also found in the state that was reported last.
+          description: The text to find, in any case. An IP or MAC address is also found in the last reported state.
           schema: {type: string, minLength: 1, maxLength: 200}
         - name: target
           in: query
@@ -628,7 +628,7 @@ paths:
       operationId: overrideAuthority
       x-right: administers
       tags: [git]
-      summary: Allow writes to what Git or a service owns, for a time
+      summary: Temporarily allow writes to values that Git or a service owns
       requestBody:
         required: true
         content:
@@ -651,7 +651,7 @@ paths:
       responses:
         <<: *read-one
         '204':
-          description: The values of Git and of services come back.
+          description: The values of Git and of services are restored.
         '403': {$ref: '#/components/responses/Denied'}
 
 components:
@@ -665,12 +665,12 @@ components:
         version: {type: string, description: Version of the model.}
         url: {type: string, format: uri-reference, description: Where its data is.}
         revision: {type: integer, format: int64, description: 'Goes up by one with each change, and jumps after a restore.'}
-        transaction: {type: integer, format: int64, description: The newest one that changed it; left out when there is none.}
+        transaction: {type: integer, format: int64, description: The newest transaction that changed the target; left out if there is none.}
         time: {type: string, format: date-time, description: When that was.}
-        description: {type: string, description: 'Only where one target is read, as the next one.'}
+        description: {type: string, description: 'Only when a single target is read, like the next member.'}
         label:
           type: array
-          description: What selectors choose it by.
+          description: The labels that selectors match.
           items: {title: TargetLabel, type: object, required: [name, value], properties: {name: {type: string}, value: {type: string}}}
         connection: {type: object, description: 'How to reach the backend, where there is one.', additionalProperties: true}
         backend: {type: array, description: Further backends., items: {type: object, additionalProperties: true}}
@@ -693,7 +693,7 @@ components:
         adapter-access: {type: [object, 'null'], description: 'The lists `host`, `repository` and `credentials` of what its adapters may use.', additionalProperties: true}
     TargetState:
       type: object
-      description: What the server observes of the target's backend; of several the worst.
+      description: The observed state of the target's backend. With several backends, the worst state.
       properties:
         backend:
           type: array
@@ -706,7 +706,7 @@ components:
             properties:
               name: {type: string}
               connection: {type: string}
-              sync: {type: string, description: As that of the target.}
+              sync: {type: string, description: 'The backend''s sync status, with the same values as the target''s.'}
               applied-revision: {type: string}
               last-error: {type: string}
         connection: {type: string, enum: [none, connecting, connected]}
@@ -716,7 +716,7 @@ components:
         last-error: {type: string}
         last-contact: {type: string, format: date-time}
         term: {type: string}
-        master-arbitration: {type: boolean, description: Whether the backend takes the term with each change.}
+        master-arbitration: {type: boolean, description: 'Whether the backend checks the term of each change, so that it refuses a former leader.'}
         partly-in-effect:
           type: boolean
           description: True if the adapter does not send something that is configured, or a system enforces something else. The target's `accounting` says what.
@@ -730,7 +730,7 @@ components:
           items: {type: string}
         module-difference:
           type: array
-          description: What differs between the model and the modules that the backend says it has, a sentence each.
+          description: Differences between the model and the modules that the backend reports, one sentence each.
           items: {type: string}
         system:
           type: array
@@ -772,16 +772,16 @@ components:
       type: object
       required: [known, edits]
       properties:
-        known: {type: boolean, description: 'Whether the two could be compared. They cannot while a system behind the backend is down or a change is on its way, and some backends do not tell what they have.'}
+        known: {type: boolean, description: Whether the backend could be compared with the configuration. That is not possible while a system behind the backend is down or a change is being sent. Some backends cannot be read at all.}
         checked: {type: string, format: date-time, description: When that was.}
         edits:
           type: array
-          description: 'For each difference what the backend has (`before`) and what it was given (`after`).'
+          description: For each difference, the backend's value (`before`) and the configured value (`after`).
           items: {$ref: '#/components/schemas/ApiEdit'}
         more: {type: boolean, description: Whether there are more than are listed.}
         additions:
           type: array
-          description: 'What others have added inside our entries and ordered lists (`before`), where that is no drift; at most 1,000.'
+          description: Nodes that others have added inside the target's entries and ordered lists (`before`), and that do not count as drift; at most 1,000.
           items: {$ref: '#/components/schemas/ApiEdit'}
         unknown:
           type: array
@@ -804,7 +804,7 @@ components:
               transaction: {type: integer, format: int64}
               drift: {$ref: '#/components/schemas/Drift'}
               edits: {type: array, description: 'Of a dry run: the first 1,000 edits of the configuration.', items: {$ref: '#/components/schemas/ApiEdit'}}
-        total: {type: integer, description: How many targets all pages have.}
+        total: {type: integer, description: The number of targets on all pages.}
         next: {type: string, description: 'The `after` of the next page; absent on the last one.'}
     PickList:
       type: object
@@ -874,7 +874,7 @@ components:
         rule: {type: string}
         file: {type: string}
         overriddenUntil: {type: string, format: date-time}
-        owners: {type: array, items: {$ref: '#/components/schemas/OwnerShare'}, description: The one that decides comes first.}
+        owners: {type: array, items: {$ref: '#/components/schemas/OwnerShare'}, description: The owners of the value. The first owner decides.}
         moreOwners: {type: boolean, description: More than 100 claims are on the value.}
     OwnerShare:
       type: object

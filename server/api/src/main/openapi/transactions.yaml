@@ -21,7 +21,7 @@ paths:
       responses:
         <<: *read-one
         '200':
-          description: What leads from the one to the other.
+          description: The edits that lead from the first revision to the second.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Difference'}}
   /api/v1/targets/{target}/blame:
@@ -45,7 +45,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [transactions]
-      summary: List what was changed, the newest first
+      summary: List the transactions, newest first
       parameters:
         - name: limit
           in: query
@@ -105,7 +105,7 @@ paths:
       operationId: commitTransaction
       x-right: conditional
       tags: [transactions]
-      summary: Make any number of changes at once, or none
+      summary: Commit several changes as one atomic transaction
       parameters:
         - {$ref: '#/components/parameters/dry-run'}
         - {$ref: '#/components/parameters/comment'}
@@ -145,7 +145,7 @@ paths:
       operationId: rollBackTransaction
       x-right: known
       tags: [transactions]
-      summary: Undo a transaction with another one
+      summary: Undo a transaction with a new transaction
       parameters: *transaction-options
       responses: *change
   /api/v1/pending-commits:
@@ -161,7 +161,7 @@ paths:
       responses:
         <<: *read-one
         '200':
-          description: Those of which you may see a target, the nearest deadline first.
+          description: The pending commits that have a target that you may see, nearest deadline first.
           content:
             application/json:
               schema:
@@ -170,7 +170,7 @@ paths:
                 required: [commits]
                 properties:
                   commits: {type: array, items: {$ref: '#/components/schemas/ApiPendingCommit'}}
-                  total: {type: integer, description: 'With a limit: how many all pages have together.'}
+                  total: {type: integer, description: 'With a limit, the number of items on all pages.'}
   /api/v1/pending-commits/{id}/confirm:
     parameters: &pending-commit
       - {name: id, in: path, required: true, description: The id of the commit., schema: {type: string}}
@@ -203,7 +203,7 @@ paths:
       operationId: extendCommit
       x-right: known
       tags: [transactions]
-      summary: Set the deadline of a commit anew
+      summary: Set a new deadline for a pending commit
       parameters:
         - *pending-target
         - {name: confirm-within, in: query, required: true, description: Seconds from now., schema: {type: integer, minimum: 1, maximum: 86400}}
@@ -221,7 +221,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [transactions]
-      summary: Give targets another version of their model
+      summary: Migrate targets to another version of their model
       parameters: *transaction-options
       requestBody:
         required: true
@@ -233,7 +233,7 @@ paths:
       operationId: followEvents
       x-right: known
       tags: [events]
-      summary: Follow what happens
+      summary: Stream events
       parameters:
         - name: Last-Event-ID
           in: header
@@ -242,7 +242,7 @@ paths:
       responses:
         <<: *read
         '200':
-          description: Server-sent events, without an end. docs/reference/rest.md lists them.
+          description: An endless stream of server-sent events. docs/reference/rest.md lists them.
           content:
             text/event-stream: {schema: {type: string}}
         '429': {$ref: '#/components/responses/Throttled'}
@@ -266,10 +266,10 @@ components:
         target: {type: string}
         model: {type: string}
         version: {type: string}
-        revision: {type: integer, format: int64, description: The revision that the target came to.}
-        previous-revision: {type: integer, format: int64, description: 'The one before it, if a restore lies between them; otherwise that is one less.'}
-        status: {type: string, enum: [applied, refused, superseded, pending, unreachable, not-verified, differs], description: What became of it at the backend; left out where there is none. Of several backends the worst.}
-        backends: {type: array, description: 'How it stands at each backend, where the target has more than its connection.', items: {$ref: '#/components/schemas/ApiBackendStatus'}}
+        revision: {type: integer, format: int64, description: The target's revision after the transaction.}
+        previous-revision: {type: integer, format: int64, description: 'The previous revision, if a restore lies between the two. Otherwise the previous revision is one less.'}
+        status: {type: string, enum: [applied, refused, superseded, pending, unreachable, not-verified, differs], description: 'The outcome at the backend; left out without a backend. With several backends, the worst outcome.'}
+        backends: {type: array, description: 'The outcome at each backend, if the target has backends beside its connection.', items: {$ref: '#/components/schemas/ApiBackendStatus'}}
         reason: {type: string, description: 'Why the backend refused it, or what of an applied change is not in effect.'}
         edits: {type: array, items: {$ref: '#/components/schemas/ApiEdit'}, description: Only where one transaction is read.}
         only-ownership: {type: boolean, description: True if services changed who owns values and no value. Only where one transaction is read.}
@@ -282,14 +282,14 @@ components:
         operations:
           type: array
           minItems: 1
-          description: Made in their order; each sees what those before it did.
+          description: The operations run in order, and each sees the results of the earlier operations.
           items: {$ref: '#/components/schemas/Operation'}
         revisions:
           type: object
-          description: At which revision a target must be, by its name.
+          description: The revision that each target must have, by target name.
           additionalProperties: {type: integer, format: int64, minimum: 0}
         comment: {type: string, description: Why.}
-        matched: {type: string, description: That of a dry run. The transaction is refused if its selectors and wildcards match something else by now.}
+        matched: {type: string, description: The value of `matched` from a dry run. The transaction is refused if its selectors and wildcards now match something else.}
     Difference:
       type: object
       required: [target, from, to, edits]

@@ -55,13 +55,11 @@ paths:
           schema: {type: string}
         - name: dry-run
           in: query
-          description: Plays the workflow through and lists the transactions that it would make.
+          description: Simulates the workflow, and lists the transactions that it would make.
           schema: {type: boolean, default: false}
         - name: Idempotency-Key
           in: header
-          description: >-
-            A repeated request with the same key gives the instance of the first one, as long as that is kept. With another workflow, version
-            or input the answer is 422.
+          description: A repeated request with the same key returns the first request's instance, while that instance is kept. With another workflow, version or input the answer is 422.
           schema: {type: string, maxLength: 200}
       requestBody:
         description: Input of the workflow.
@@ -88,8 +86,8 @@ paths:
       operationId: cancelFailedWorkflowInstances
       x-right: administers
       tags: [workflows]
-      summary: End the instances of a workflow that have failed
-      description: The oldest first, at most 1,000 at once. What they have changed stays.
+      summary: Cancel the failed instances of a workflow
+      description: Cancels at most 1,000 instances, oldest first. Their changes stay.
       requestBody:
         content:
           application/json:
@@ -113,14 +111,14 @@ paths:
                 required: [cancelled, left]
                 properties:
                   cancelled: {type: integer, description: How many have ended.}
-                  left: {type: integer, description: How many have failed and are still there.}
+                  left: {type: integer, description: The number of failed instances that remain.}
         '403': {$ref: '#/components/responses/Denied'}
   /api/v1/workflow-instances:
     get:
       operationId: listWorkflowInstances
       x-right: known
       tags: [workflows]
-      summary: List what runs and what has run
+      summary: List running and finished instances
       parameters:
         - {name: workflow, in: query, description: Only those of this workflow., schema: {type: string}}
         - name: status
@@ -168,7 +166,7 @@ paths:
       operationId: retryWorkflowInstance
       x-right: administers
       tags: [workflows]
-      summary: Do the step again at which an instance has failed
+      summary: Retry the failed step of an instance
       responses: &steered
         <<: *read-one
         '200': *instance-now
@@ -180,7 +178,7 @@ paths:
       operationId: skipWorkflowStep
       x-right: administers
       tags: [workflows]
-      summary: Go on behind the step at which an instance has failed
+      summary: Skip the failed step of an instance
       requestBody:
         content:
           application/json:
@@ -199,7 +197,7 @@ paths:
       operationId: cancelWorkflowInstance
       x-right: administers
       tags: [workflows]
-      summary: End an instance
+      summary: Cancel an instance
       requestBody:
         content:
           application/json:
@@ -211,7 +209,7 @@ paths:
               x-lenient: [reason]
               properties:
                 reason: {type: string, minLength: 1, maxLength: 1000}
-                compensate: {type: boolean, default: true, description: Whether what it has done is undone first.}
+                compensate: {type: boolean, default: true, description: Whether the instance's changes are undone first.}
       responses: *steered
   /api/v1/workflow-instances/{id}/approval:
     parameters: *instance
@@ -219,7 +217,7 @@ paths:
       operationId: decideWorkflowApproval
       x-right: administers
       tags: [workflows]
-      summary: Answer an instance that asks a group you are in
+      summary: Approve or reject an instance that waits for one of your groups
       requestBody:
         content:
           application/json:
@@ -244,12 +242,12 @@ components:
         title: {type: string}
         summary: {type: string}
         enabled: {type: boolean, description: Whether it can be started in this version.}
-        triggers: {type: array, items: {type: string}, description: What starts it beside a request.}
-        warnings: {type: array, items: {type: string}, description: Mistakes of a stored definition that would refuse a new one.}
-        versions: {type: array, items: {type: string}, description: 'The newest first. Only where one workflow is read, as the next one.'}
+        triggers: {type: array, items: {type: string}, description: The triggers that start the workflow without a request.}
+        warnings: {type: array, items: {type: string}, description: Errors in a stored definition for which a new definition would be refused.}
+        versions: {type: array, items: {type: string}, description: 'Newest first. Only when a single workflow is read, like the next member.'}
         input:
           type: object
-          description: 'What it wants to be given, as JSON Schema. Empty if its definition does not say.'
+          description: The workflow's input, as JSON Schema. Empty if the definition has no schema.
           additionalProperties: true
         tasks: {type: array, items: {$ref: '#/components/schemas/WorkflowTask'}}
     WorkflowTask:
@@ -261,7 +259,7 @@ components:
         kind: {type: string, description: 'Such as `set`, `switch` or `trimtab.set`.'}
         next:
           type: array
-          description: Where it can go on, beside the next task.
+          description: The tasks that can follow, other than the next task.
           items:
             title: WorkflowBranch
             type: object
@@ -304,7 +302,7 @@ components:
             group: {type: string, description: Who is asked for an approval.}
             excluded: {type: string, description: 'Who may not approve, because they asked for it.'}
             question: {type: string}
-        title: {type: string, description: 'Only where one instance is read, as the next ones.'}
+        title: {type: string, description: 'Only when a single instance is read, like the next members.'}
         at: {type: string, description: List of the present task and its index in it.}
         input: {$ref: '#/components/schemas/Value'}
         output: {$ref: '#/components/schemas/Value'}
@@ -351,5 +349,5 @@ components:
                     target: {type: string}
                     path: {type: string}
                     value: {$ref: '#/components/schemas/Value'}
-        assumed: {type: array, items: {type: string}, description: What it would wait for and was taken to happen.}
+        assumed: {type: array, items: {type: string}, description: 'The events that the workflow would wait for, and that the dry run assumes.'}
         effects: {type: array, items: {$ref: '#/components/schemas/ApiEffect'}, description: 'What its transactions together would do that an undo cannot repair; left out where there is nothing.'}

@@ -7,11 +7,9 @@ paths:
       x-right: administers
       tags: [data]
       summary: Test whether a system answers and accepts a login
-      description: >-
-        For administrators. Only reads, and only where the real connection may: what the target's adapter-access lists, a repository of system,
-        or a backend of the target. Uncommitted changes of system count if the caller could commit them alone.
+      description: 'For administrators. The test only reads. It reaches only what the real connection may reach: an entry of the target''s adapter-access, a repository of system, or a backend of the target. Uncommitted changes of system apply if the caller could commit them without approval.'
       parameters:
-        - {name: protocol, in: query, description: What is spoken there. A backend is asked in the protocol of its connection., schema: {type: string, enum: [http, kubernetes, git, gnmi, netconf], default: http}}
+        - {name: protocol, in: query, description: The protocol to test. A backend is tested with the protocol of its connection., schema: {type: string, enum: [http, kubernetes, git, gnmi, netconf], default: http}}
         - {name: url, in: query, description: 'The address. Not for gnmi, and a kubeconfig can give it.', schema: {type: string, maxLength: 2048}}
         - {name: credentials, in: query, description: Their name. For kubernetes and git., schema: {type: string}}
         - {name: backend, in: query, description: For gnmi and netconf. Without it the target's connection., schema: {type: string}}
@@ -36,9 +34,7 @@ paths:
       x-right: administers
       tags: [data]
       summary: Ask a NETCONF device for its SSH host key
-      description: >-
-        For administrators. Only where a target connects already, or where the caller could add one alone. Nothing is changed.
-        A device that cannot be asked gives 409, with the cause.
+      description: For administrators. A target must already connect to this address, or the caller must be able to add such a target without approval. Nothing is changed. If the device cannot be asked, the answer is 409 with the cause.
       requestBody:
         required: true
         content:
@@ -71,9 +67,7 @@ paths:
       x-right: administers
       tags: [data]
       summary: Fetch the YANG of a NETCONF device
-      description: >-
-        For administrators. Only where a target connects already, or where the caller could add one alone. Nothing is changed.
-        A device that cannot be asked gives 409, with the cause.
+      description: For administrators. A target must already connect to this address, or the caller must be able to add such a target without approval. Nothing is changed. If the device cannot be asked, the answer is 409 with the cause.
       requestBody:
         required: true
         content:

@@ -5,8 +5,8 @@ paths:
       operationId: listKeys
       x-right: guarded-read
       tags: [backup]
-      summary: Show the age of each key, and how far a change of the data key has got
-      description: For administrators and auditors. It has the ids of keys, and no key.
+      summary: Show the age of each key, and the progress of a data key rotation
+      description: For administrators and auditors. The answer has the ids of the keys, but never a key.
       responses:
         <<: *read
         '200':
@@ -21,8 +21,8 @@ paths:
       operationId: rotateKey
       x-right: administers
       tags: [backup]
-      summary: Change one key
-      description: For administrators. A new data key is active on return, and the earlier data is rewritten in the background.
+      summary: Rotate one key
+      description: For administrators. A new data key is active when the request returns. Existing data is encrypted again in the background.
       parameters:
         - {name: at-once, in: query, description: For the signing key. Ends every session., schema: {type: boolean, default: false}}
       responses: &rotated
@@ -50,7 +50,7 @@ components:
       required: [keys, older-data-keys, nodes, earlier-backups, warnings]
       properties:
         keys: {type: array, items: {$ref: '#/components/schemas/Key'}}
-        older-data-keys: {type: array, items: {type: string}, description: The ids of those that are still needed.}
+        older-data-keys: {type: array, items: {type: string}, description: The ids of the older data keys that are still needed.}
         nodes: {type: array, items: {$ref: '#/components/schemas/NodeKeys'}}
         earlier-backups: {type: array, items: {$ref: '#/components/schemas/BackupKeys'}, description: The leader's scheduled backups with an earlier key.}
         warnings: {type: array, items: {type: string}}
@@ -67,7 +67,7 @@ components:
       required: [name, stage]
       properties:
         name: {type: string}
-        stage: {type: string, enum: [history, checkpoints, log, snapshots, done, unknown], description: What it rewrites with a new data key.}
+        stage: {type: string, enum: [history, checkpoints, log, snapshots, done, unknown], description: The current stage of the data key rotation.}
         key-file: {type: string}
         data-key: {type: string}
         history-percent: {type: integer, format: int64}

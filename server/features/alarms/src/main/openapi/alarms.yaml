@@ -9,13 +9,13 @@ paths:
       x-right: known
       tags: [alarms]
       summary: List the raised alarms
-      description: Those that the caller may see, the worst first, each with the alarms that it causes. The whole list is `/system/alarms` of the target `system`.
+      description: Lists the alarms that the caller may see, worst first, each with the alarms that it causes. The whole list is `/system/alarms` of the target `system`.
       parameters:
         - {name: target, in: query, description: Only those of this target., schema: {type: string}}
         - {$ref: '#/components/parameters/selector'}
         - {name: offset, in: query, description: How many to skip; for the next page., schema: {type: integer, minimum: 0, default: 0}}
         - {name: shelved, in: query, description: The shelved ones instead of the others., schema: {type: boolean, default: false}}
-        - {name: group-by, in: query, description: 'A label, such as `region` or `trimtab/model`. More than 5 open alarms of one type and one value of it are then listed in `groups`, and not in `alarms`. An alarm with others beneath it is in no group.', schema: {type: string, maxLength: 63}}
+        - {name: group-by, in: query, description: 'A label, such as `region` or `trimtab/model`. If more than 5 open alarms have the same type and label value, they are listed in `groups` instead of `alarms`. An alarm that causes others is in no group.', schema: {type: string, maxLength: 63}}
         - {name: group, in: query, description: 'With `group-by`: only the alarms of the group with this id.', schema: {type: string}}
         - {name: limit, in: query, description: How many at most., schema: {type: integer, minimum: 0, maximum: 1000, default: 200}}
       responses:
@@ -32,7 +32,7 @@ paths:
                   checked: {type: string, format: date-time, description: When the server answered.}
                   fresh: {type: boolean, description: Whether every source of alarms has been checked lately.}
                   unchecked: {type: array, items: {type: string}, description: Why it is not fresh.}
-                  counts: {type: object, additionalProperties: {type: integer}, description: 'Alarms at the top by severity, and the `closed` and `shelved` ones.'}
+                  counts: {type: object, additionalProperties: {type: integer}, description: 'The number of top-level alarms for each severity, and of `closed` and `shelved` alarms.'}
                   total: {type: integer, description: How many there are without the limit.}
                   alarms: {type: array, items: {$ref: '#/components/schemas/Alarm'}}
                   well: {type: boolean, description: 'Whether the list is fresh, has no alarm but shelved ones, and `backendsNotInSync` is 0.'}
@@ -62,7 +62,7 @@ paths:
       responses:
         <<: *read
         '200':
-          description: The alarm, without those beneath it.
+          description: The alarm, without the alarms that it causes.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Alarm'}
@@ -71,8 +71,8 @@ paths:
       operationId: testAlarmRoute
       x-right: administers
       tags: [alarms]
-      summary: Send a test through a route that is not committed yet
-      description: For administrators. Uncommitted changes of system count, and the caller must be able to commit them alone.
+      summary: Send a test notification through an uncommitted route
+      description: For administrators. Uncommitted changes of system apply. The caller must be able to commit them without approval.
       parameters:
         - {name: name, in: path, required: true, description: The route., schema: {type: string}}
         - {$ref: '#/components/parameters/change-set'}
@@ -80,7 +80,7 @@ paths:
       responses:
         <<: *tried-out-responses
         '200':
-          description: The receiver has taken it. Otherwise the answer is 409, with the cause.
+          description: The receiver has accepted the test. Otherwise the answer is 409, with the cause.
           content:
             application/json:
               schema:
@@ -95,7 +95,7 @@ paths:
       x-right: known
       tags: [alarms]
       summary: List the compliance rules, and count their violations
-      description: Those that you may read in `/system/alarms/compliance-rule`. They count only what you may read.
+      description: Lists the rules that you may read in `/system/alarms/compliance-rule`. The counts include only data that you may read.
       responses:
         <<: *read
         '200':
@@ -154,7 +154,7 @@ components:
         severity: {type: string, enum: [indeterminate, warning, minor, major, critical]}
         text: {type: string, description: The cause.}
         advice: {type: string, description: What to do.}
-        link: {type: string, description: 'The page where it is mended, below `/portal`.'}
+        link: {type: string, description: 'The portal page on which you can fix the fault, below `/portal`.'}
         raised: {type: string, format: date-time}
         changed: {type: string, format: date-time}
         operatorState: {type: string, enum: [none, ack, closed]}
@@ -164,6 +164,6 @@ components:
         shelvedUntil: {type: string, format: date-time}
         path: {type: string, description: Its entry in the target `system`.}
         url: {type: string, description: 'The URL of that entry. POST to it with `/set-operator-state`, `/shelve` or `/unshelve`.'}
-        mayCall: {type: boolean, description: Whether the caller may do that.}
+        mayCall: {type: boolean, description: Whether the caller may call these actions.}
         beneath: {type: array, items: {$ref: '#/components/schemas/Alarm'}, description: Up to 50 alarms that it causes.}
         beneathTotal: {type: integer}

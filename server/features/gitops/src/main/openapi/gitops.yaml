@@ -5,7 +5,7 @@ paths:
       operationId: exportFiles
       x-right: known
       tags: [git]
-      summary: Write configurations as files of YAML
+      summary: Export configurations as YAML files
       description: It changes nothing.
       requestBody:
         content:
@@ -42,7 +42,7 @@ paths:
       operationId: applyPlan
       x-right: known
       tags: [git]
-      summary: Make exactly a plan
+      summary: Apply a saved plan
       description: A plan that is stale is refused with 409.
       parameters: *transaction-options
       requestBody:
@@ -69,7 +69,7 @@ paths:
       operationId: syncRepository
       x-right: administers
       tags: [git]
-      summary: Fetch, apply and write now
+      summary: Fetch, apply and write back now
       requestBody:
         content:
           application/json: {schema: {$ref: '#/components/schemas/SyncRequest'}}
@@ -87,7 +87,7 @@ paths:
       x-right: open
       x-more-parameters: ['*']
       tags: [git]
-      summary: Tell of a push
+      summary: Notify the server of a push
       description: For forges. It needs `X-Hub-Signature-256`, `webhook-signature` or `X-Gitlab-Token` with the repository's secret.
       security: [{}]
       responses:
@@ -99,7 +99,7 @@ paths:
       operationId: getPublicKey
       x-right: known
       tags: [git]
-      summary: Read the key that secrets are sealed to
+      summary: Read the public key for sealing secrets
       responses:
         <<: *read
         '200':
@@ -111,7 +111,7 @@ paths:
       operationId: getSealingKey
       x-right: administers
       tags: [git]
-      summary: Read the key that opens sealed secrets
+      summary: Read the private key that decrypts sealed secrets
       responses:
         <<: *read
         '200':
@@ -123,8 +123,8 @@ paths:
       operationId: addSealingKey
       x-right: administers
       tags: [git]
-      summary: Seal to another key from now on
-      description: Without a key in the body a new one is made. Earlier keys still open.
+      summary: Replace the sealing key
+      description: Without a key in the body, the server generates a key. Secrets that were sealed with earlier keys can still be decrypted.
       requestBody:
         content:
           application/json: {schema: {$ref: '#/components/schemas/SealingKey'}}
@@ -161,8 +161,8 @@ paths:
       operationId: releaseTarget
       x-right: administers
       tags: [git]
-      summary: Release a target that is not restored
-      description: Its backends and its repository get its configuration as it is now, also if that is empty.
+      summary: Resume delivery and write-back for a target that a recovery did not restore
+      description: Its backends and its repository get its current configuration, even if that is empty.
       responses:
         <<: *read-one
         '204':
@@ -208,7 +208,7 @@ components:
       properties:
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
         special: {$ref: '#/components/schemas/SpecialFiles'}
-        prune: {type: boolean, default: false, description: Whether what the files lack is removed.}
+        prune: {type: boolean, default: false, description: Whether values that are not in the files are deleted.}
     Plan:
       type: object
       required: [changed, targets, keptCount, kept, digest, revisions]
@@ -289,7 +289,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        acceptRewrite: {type: boolean, default: false, description: Starts over from the branch as it is. For administrators.}
+        acceptRewrite: {type: boolean, default: false, description: 'Accepts a rewritten branch, and starts again from its current commit. For administrators.'}
     PublicKey:
       type: object
       required: [publicKey]
@@ -310,7 +310,7 @@ components:
         folder: {type: string}
         credentials: {type: string}
         sealingKey: {type: string}
-        inheritBindings: {type: boolean, description: Whether accounts that the server has get the restored bindings that name them.}
+        inheritBindings: {type: boolean, description: Whether existing accounts get the restored bindings that name them.}
         allocateAgain: {type: boolean, description: Whether service instances get new values for the allocated leaves that their files lack. Without it such files are refused.}
     Recovery:
       type: object
@@ -321,4 +321,4 @@ components:
         targets: {type: array, items: {type: string}}
         rollouts: {type: array, items: {type: string}, description: A sentence for each rollout that was under way.}
         unrestored: {type: array, items: {$ref: '#/components/schemas/UnrestoredTarget'}}
-        notInGit: {type: array, items: {type: string}, description: A sentence for each kind of thing that does not come back.}
+        notInGit: {type: array, items: {type: string}, description: A sentence for each kind of data that is not restored.}

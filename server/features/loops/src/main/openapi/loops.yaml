@@ -28,7 +28,7 @@ paths:
       operationId: getLoop
       x-right: known
       tags: [loops]
-      summary: Read what a loop did, and what keeps it back
+      summary: Read a loop's changes, and what blocks it
       responses:
         <<: *read-one
         '200':
@@ -41,7 +41,7 @@ paths:
       operationId: releaseLoop
       x-right: administers
       tags: [loops]
-      summary: End the back-offs that changes of others have put on a loop
+      summary: End the back-offs that other users' changes have caused for a loop
       responses:
         <<: *read-one
         '204': {description: It has no back-offs.}
@@ -75,7 +75,7 @@ components:
               until: {type: string, format: date-time}
         refusals:
           type: array
-          description: The newest 20 that differ.
+          description: The newest 20 distinct refusals.
           items:
             title: LoopRefusal
             type: object

@@ -1,6 +1,6 @@
 # The endpoints of Aether's ROC. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 tags:
-  - {name: aether, description: What clients of Aether know.}
+  - {name: aether, description: Operations for clients of Aether's ROC.}
 
 paths:
   /targets:
@@ -31,7 +31,7 @@ paths:
       x-right: known
       x-cacheable: true
       tags: [aether]
-      summary: List the newest 500 transactions, oldest first, in the form of Aether's ROC
+      summary: List the newest 500 transactions, oldest first, in the format of Aether's ROC
       parameters:
         - name: before
           in: query
@@ -68,7 +68,7 @@ paths:
       x-right: administers
       x-cacheable: true
       tags: [aether]
-      summary: Give the backends of all enterprises that you may change their configuration again
+      summary: Resend the configuration of all enterprises that you may change
       responses:
         <<: *read
         '200':
@@ -88,7 +88,7 @@ paths:
       operationId: getAetherSpec
       x-right: known
       tags: [aether]
-      summary: Read this document where Aether's ROC has its own
+      summary: Read this OpenAPI document at the path that Aether's ROC uses
       responses: &aether-document
         <<: *read-one
         '200':
@@ -130,5 +130,5 @@ components:
       properties:
         default-target: {type: string}
         Updates: {type: object, description: 'Objects by their node and version, such as site-2.1.0.'}
-        Deletes: {type: object, description: The same for what is to go.}
+        Deletes: {type: object, description: 'The objects to delete, in the same form as the updates.'}
         Extensions: {type: object}

@@ -38,7 +38,7 @@ paths:
         - &rollout-key
           name: Idempotency-Key
           in: header
-          description: A repeated request with the same key gives the rollout of the first one.
+          description: A repeated request with the same key returns the first request's rollout.
           schema: {type: string, maxLength: 200}
       requestBody:
         required: true
@@ -53,7 +53,7 @@ paths:
                 target: {type: string, description: A target of the model lifecycle.}
                 deployment: {type: string}
                 version: {type: string, description: A version of the deployment's bundle.}
-                downgrade: {type: boolean, description: Whether a lower version is meant.}
+                downgrade: {type: boolean, description: Whether a lower version is allowed.}
       responses: &rollout-started
         <<: *read-one
         '201':
@@ -70,10 +70,8 @@ paths:
       operationId: startChangeRollout
       x-right: administers
       tags: [rollouts]
-      summary: Make a change of many targets in waves
-      description: >-
-        The body is that of a transaction, and is first tried as one. The targets that it would change are the members. The rollout is an
-        instance of the workflow change-rollout, and each wave is a transaction of the caller.
+      summary: Roll out a change to many targets in waves
+      description: The body is a transaction, which is first validated as a whole. The targets that it would change are the members. The rollout is an instance of the workflow change-rollout, and each wave is a transaction of the caller.
       parameters: &rollout-options
         - *rollout-key
         - {name: policy, in: query, description: 'An entry of /system/rollouts/policy. Without one the waves are 10 %, 25 % and the rest.', schema: {type: string}}
@@ -88,7 +86,7 @@ paths:
       operationId: startTemplateRollout
       x-right: administers
       tags: [rollouts]
-      summary: Bring a new version of a service's template to its targets in waves
+      summary: Roll out a new version of a service's template in waves
       description: The targets whose values it would change are the members. The others keep the output of the present version until the end.
       parameters: *rollout-options
       requestBody:
@@ -157,7 +155,7 @@ paths:
       x-right: administers
       tags: [rollouts]
       summary: Abort a rollout
-      description: One that is catching up does not go back; it stops waiting for the skipped clusters.
+      description: A rollout that is catching up is not undone. It only stops waiting for the skipped clusters.
       requestBody:
         content:
           application/json:
@@ -178,23 +176,23 @@ components:
       type: object
       required: [id, target, deployment, version, status, by, started, wave, waveCount]
       properties:
-        id: {type: string, description: 'Also that of its workflow instance, where an approval is answered.'}
-        target: {type: string, description: 'Of a change or a template, system.'}
-        deployment: {type: string, description: 'Of a change, its title; of a template, the service.'}
-        version: {type: string, description: Empty unless it is of a bundle.}
+        id: {type: string, description: 'The id of the rollout and of its workflow instance, at which approvals are answered.'}
+        target: {type: string, description: 'For a change or a template, this is system.'}
+        deployment: {type: string, description: 'For a change, its title; for a template, the service.'}
+        version: {type: string, description: Empty unless a bundle is rolled out.}
         kind: {type: string, enum: [bundle, change, template]}
         title: {type: string, description: What is rolled out. It has no values.}
         fromVersion: {type: string, description: The deployment's version at the start.}
         status:
           type: string
           enum: [running, paused, catching-up, going-back, failed, completed, rolled-back, aborted]
-          description: The last three are ends. A rollout has failed if a step could not be done or undone; resume or abort it.
+          description: The last three values are final. A rollout has failed if a step could not be done or undone; resume or abort it.
         by: {type: string}
         started: {type: string, format: date-time}
         ended: {type: string, format: date-time}
         wave: {type: integer, description: 'The wave that was started last, from 1; 0 before the first.'}
         waveCount: {type: integer, description: 0 until the plan is made.}
-        message: {type: string, description: 'Why it has stopped or goes back, and which targets were not reached.'}
+        message: {type: string, description: 'Why the rollout has stopped or is rolling back, and which targets were not reached.'}
         waiting:
           x-record: WorkflowWaiting
           title: RolloutWaiting

@@ -12,7 +12,7 @@ paths:
       responses:
         <<: *read
         '200':
-          description: Those of which the caller may read an offer or the definition, by name.
+          description: The services whose offer or definition the caller may read, by name.
           content:
             application/json:
               schema:
@@ -70,10 +70,10 @@ paths:
               properties:
                 target: {type: string, description: It holds the instance.}
                 leaf: {type: string, description: One of the service's `picked`.}
-                text: {type: string, description: Only the values that have it in them.}
+                text: {type: string, description: Only values that contain this text.}
                 given:
                   type: array
-                  description: What the instance has so far, such as the device whose ports are wanted.
+                  description: The instance's values so far, such as the device whose ports should be listed.
                   maxItems: 1000
                   items:
                     title: ServiceGivenValue
@@ -148,4 +148,4 @@ components:
               target: {type: string}
               status: {$ref: '#/components/schemas/ServiceStatus'}
               values: {type: integer}
-        details: {type: array, items: {type: string}, description: 'What is behind the status, such as the values that a device refuses.'}
+        details: {type: array, items: {type: string}, description: 'The reasons for the status, such as the values that a device refuses.'}

@@ -69,7 +69,7 @@ components:
         new: {type: integer}
         changed: {type: integer}
         unchanged: {type: integer}
-        hidden: {type: integer, description: 'They have keys already, and only somebody with the right reveal learns whether those differ.'}
+        hidden: {type: integer, description: Cards that already have keys. Only a user with the right reveal learns whether the keys differ.}
         retired: {type: integer, description: They are left as they are.}
     SimRow:
       type: object
@@ -82,4 +82,4 @@ components:
         iccid: {type: string}
         device: {type: string}
         secrets: {type: array, description: Names of the secrets that the row has., items: {type: string}}
-        changes: {type: array, description: Names of the values that an existing card gets anew., items: {type: string}}
+        changes: {type: array, description: Names of the values that change in an existing card., items: {type: string}}

@@ -1,6 +1,6 @@
 # Metrics, dials and timelines. A fragment of the API; see docs/contributing/add-an-endpoint.md.
 tags:
-  - {name: telemetry, description: 'Measurements, metrics, and what monitoring systems ask.'}
+  - {name: telemetry, description: 'Measurements, metrics, and endpoints for monitoring systems.'}
 
 paths:
   /metrics:
@@ -22,11 +22,11 @@ paths:
       operationId: discoverServices
       x-right: known
       tags: [telemetry]
-      summary: List what Prometheus is to scrape
+      summary: List the scrape targets for Prometheus
       responses:
         <<: *read
         '200':
-          description: As http_sd_configs wants it; only what the caller may read.
+          description: In the format of http_sd_configs; only what the caller may read.
           content:
             application/json:
               schema:
@@ -43,7 +43,7 @@ paths:
       operationId: authorizeForProxy
       x-right: guarded-read
       tags: [telemetry]
-      summary: Say who the caller is, and whose measurements they may see
+      summary: Identify the caller, and whose measurements the caller may see
       parameters:
         - {name: enterprise, in: query, description: Only this one., schema: {type: string}}
       responses:
@@ -107,7 +107,7 @@ paths:
       summary: List measurements with their age
       parameters:
         - {name: path, in: query, description: Only those at and below this node., schema: {type: string}}
-        - {name: lists, in: query, description: Whether also those in lists below it., schema: {type: boolean, default: true}}
+        - {name: lists, in: query, description: Whether dials in lists below the node are included., schema: {type: boolean, default: true}}
       responses:
         <<: *read-one
         '200':
@@ -129,7 +129,7 @@ paths:
                       properties:
                         dial: {type: string}
                         path: {type: string}
-                        status: {type: string, enum: [ok, unavailable, failed], description: How the last query went.}
+                        status: {type: string, enum: [ok, unavailable, failed], description: The result of the last query.}
                         error: {type: string, description: Why this instance has failed although the query has not.}
                         units: {type: string}
                         value: {description: The last number or boolean that is known.}
@@ -148,7 +148,7 @@ paths:
       operationId: getDialHistory
       x-right: known
       tags: [telemetry]
-      summary: Read the past of one measurement
+      summary: Read the history of one measurement
       parameters:
         - {name: path, in: query, required: true, description: The leaf., schema: {type: string}}
         - {name: sum, in: query, description: 'Add up the instances that you may read; the path may leave keys out. Instances with the same labels count once.', schema: {type: boolean, default: false}}
@@ -181,8 +181,8 @@ paths:
       operationId: previewDial
       x-right: administers
       tags: [telemetry]
-      summary: Run the query of a dial that need not be committed
-      description: For administrators. An uncommitted address of Prometheus counts if the caller could commit it alone.
+      summary: Preview the query of a dial, even before it is committed
+      description: For administrators. An uncommitted address of Prometheus is used if the caller could commit it without approval.
       parameters: [{$ref: '#/components/parameters/change-set'}]
       requestBody: *tried-out
       responses:
