@@ -14,21 +14,27 @@ import java.util.UUID;
 
 /** {@code backup FILE}. */
 final class BackupCommand {
+    private static final double KILOBYTE = 1e3;
     private static final double MEGABYTE = 1e6;
 
     private BackupCommand() {}
 
     static void declare(Declaration backup) {
         backup.describe(
-                "Writes everything that the server keeps into a file, while it serves. For administrators only.",
+                "Writes a backup of all the server's data to a file, while the server runs. For administrators only.",
                 "'trimtab restore FILE' unpacks it into an empty data folder.");
         var file = backup.argument("FILE", "the file to write, which must not exist yet", Path.class);
         backup.runs(api -> {
             download(api, file.get());
-            double size = Files.size(file.get()) / MEGABYTE;
-            backup.terminal().out().println(String.format(Locale.ROOT, "%s has the backup, %.1f MB", file.get(), size));
+            backup.terminal().out().println(file.get() + " has the backup, " + size(Files.size(file.get())));
             return ExitCode.OK;
         });
+    }
+
+    private static String size(long bytes) {
+        return bytes < MEGABYTE
+                ? String.format(Locale.ROOT, "%.1f kB", bytes / KILOBYTE)
+                : String.format(Locale.ROOT, "%.1f MB", bytes / MEGABYTE);
     }
 
     private static void download(ApiClient api, Path file) throws IOException {

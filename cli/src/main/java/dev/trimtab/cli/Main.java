@@ -29,8 +29,8 @@ import picocli.CommandLine.TypeConversionException;
         commandListHeading = "",
         footer = {
             "",
-            "A noun such as 'targets' takes 'list' and 'show NAME', in the singular too. -t names a target.",
-            "Each command has --help. The clients of a server have -o json for programs."
+            "A noun such as 'targets' or 'target' has the verbs 'list' and 'show NAME'. -t names a target.",
+            "Each command has --help. Commands that call a server have -o json for programs."
         })
 public final class Main implements Callable<Integer> {
     static final String NAME = "trimtab";
@@ -41,7 +41,7 @@ public final class Main implements Callable<Integer> {
             names = {"-h", "--help"},
             usageHelp = true,
             scope = CommandLine.ScopeType.INHERIT,
-            description = "shows this")
+            description = "shows this help")
     @SuppressWarnings("UnusedVariable") // picocli sets it and acts on it
     private boolean help;
 
@@ -73,7 +73,7 @@ public final class Main implements Callable<Integer> {
             if (words[i].indexOf(UNDECODABLE) >= 0) {
                 terminal.err()
                         .println("trimtab: argument " + (i + 1)
-                                + " has bytes that are no text in the locale's encoding, "
+                                + " has bytes that are not valid in the locale's encoding, "
                                 + System.getProperty("native.encoding")
                                 + "; use a UTF-8 terminal and locale, such as LC_ALL=C.UTF-8, or a file");
                 return ExitCode.USAGE;
@@ -113,7 +113,7 @@ public final class Main implements Callable<Integer> {
         command.getSubcommands().values().forEach(Main::explainExitCodes);
         command.getCommandSpec()
                 .usageMessage()
-                .exitCodeListHeading("%nEnds with:%n")
+                .exitCodeListHeading("%nExit codes:%n")
                 .exitCodeList(ExitCode.MEANINGS);
     }
 

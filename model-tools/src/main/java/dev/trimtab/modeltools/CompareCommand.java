@@ -22,13 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compare",
         description = {
-            "Says what a client of one version of a model notices of another one, and whether the version numbers are honest"
-                    + " about it. OLD and NEW are folders of YANG; every module in them is part of the model. A folder that is"
-                    + " named like a version (2.1.0) has that version."
+            "Lists the changes between two versions of a model that affect clients, and checks that the new version number fits them. OLD and NEW are folders of YANG; every module in them is part of the model. A folder that is named like a version (2.1.0) has that version."
         },
         exitCodeListHeading = "%nEnds with:%n",
         exitCodeList = {
-            " 0:the new version number is honest, or no versions are known",
+            " 0:the new version number fits the changes, or no versions are known",
             " 1:the changes need a larger step of the version number",
             " 2:the command line, a folder or a model in it is wrong"
         })
@@ -46,23 +44,23 @@ final class CompareCommand implements Callable<Integer> {
 
     private final PrintWriter out;
 
-    @Parameters(index = "0", paramLabel = "OLD", description = "folder of the version that clients know")
+    @Parameters(index = "0", paramLabel = "OLD", description = "folder of the current version")
     private Path old = Path.of("");
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "folder of the version that is to take its place")
+    @Parameters(index = "1", paramLabel = "NEW", description = "folder of the new version")
     private Path now = Path.of("");
 
     @Option(
             names = "--import",
             paramLabel = "DIR",
             description =
-                    "folder, with those below it, of modules that both versions import from; may be given several times")
+                    "folder of modules that both versions import, with its subfolders; may be repeated")
     private List<Path> imports = List.of();
 
-    @Option(names = "--old-version", paramLabel = "VERSION", description = "version of OLD, if its folder does not say")
+    @Option(names = "--old-version", paramLabel = "VERSION", description = "version of OLD, if its folder is not named like a version")
     private @Nullable String oldVersion;
 
-    @Option(names = "--new-version", paramLabel = "VERSION", description = "version of NEW, likewise")
+    @Option(names = "--new-version", paramLabel = "VERSION", description = "version of NEW, if its folder is not named like a version")
     private @Nullable String newVersion;
 
     @Option(

@@ -70,7 +70,7 @@ record PrintedReport(CompatibilityReport report, String old, String now, Optiona
                     case MAJOR -> ", and it is a major version";
                 })
                 .orElse("");
-        return needed + given + (honest() ? "." : ": the version number promises too much.");
+        return needed + given + (honest() ? "." : ": the new version number is too low.");
     }
 
     /** One object: versions, verdict, findings. */

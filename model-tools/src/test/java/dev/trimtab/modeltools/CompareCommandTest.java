@@ -83,7 +83,7 @@ class CompareCommandTest {
         assertThat(run("compare", old, now, "--new-version", "1.0.1"))
                 .isEqualTo(new Run(CompareCommand.DISHONEST, """
                 non-breaking  /b: node: the leaf is new
-                1.0.0 -> 1.0.1: 0 breaking, 1 non-breaking, 0 editorial. A minor version is needed, and it is a patch version: the version number promises too much.
+                1.0.0 -> 1.0.1: 0 breaking, 1 non-breaking, 0 editorial. A minor version is needed, and it is a patch version: the new version number is too low.
                 """, ""));
     }
 

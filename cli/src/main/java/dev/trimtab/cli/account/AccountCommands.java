@@ -30,9 +30,9 @@ public final class AccountCommands {
     private AccountCommands() {}
 
     public static void users(Declaration users) {
-        users.describe("Lists the users of the server; adds, changes and removes one.");
+        users.describe("Lists, adds, changes and removes the server's users.");
         users.lists(
-                "Lists them with their groups.",
+                "Lists the accounts with their groups.",
                 list -> list.prints(_ -> Call.of(IdentityApi.LIST_USERS), AccountCommands::userTable));
         ShowVerb.addTo(users, Names.USERS, "user", "NAME");
         add(users, IdentityApi.ADD_USER, user -> passwordLines(user.name(), user.password()));
@@ -42,9 +42,9 @@ public final class AccountCommands {
     }
 
     public static void serviceAccounts(Declaration accounts) {
-        accounts.describe("Lists the accounts of programs; adds, changes and removes one, and gives it tokens.");
+        accounts.describe("Manages the accounts of programs, and their tokens.");
         accounts.lists(
-                "Lists them with their groups.",
+                "Lists the accounts with their groups.",
                 list -> list.prints(_ -> Call.of(IdentityApi.LIST_SERVICE_ACCOUNTS), AccountCommands::accountTable));
         ShowVerb.addTo(accounts, Names.SERVICE_ACCOUNTS, "service account", "NAME");
         add(
@@ -80,10 +80,10 @@ public final class AccountCommands {
 
     private static <A> void add(Declaration noun, Endpoint<?, A> endpoint, Function<A, List<String>> lines) {
         Declaration add = noun.verb(
-                "add", "Adds one. The server chooses the password of a new user, and it is printed this once.");
+                "add", "Adds an account. For a user, the server generates a password, which is printed only once.");
         var name = add.argument("NAME", "its name");
         var account = add.options(new AccountOptions());
-        var inherits = add.flag("--inherit-bindings", "it gets the bindings that a recovery has restored for its name");
+        var inherits = add.flag("--inherit-bindings", "gives the account the bindings that a recovery has restored for its name");
         // A new user without a password has the same members.
         Supplier<NewServiceAccountDto> body = () -> new NewServiceAccountDto(name.get())
                 .withDescription(account.description())
@@ -95,10 +95,10 @@ public final class AccountCommands {
     private static <A> void change(Declaration noun, Endpoint<AccountChangesDto, A> endpoint, String kind) {
         Declaration change = noun.verb(
                 "change",
-                "Gives one other groups or another description, disables or enables it. Takes effect at once.");
-        var name = change.argument("NAME", "whom");
+                "Changes an account's groups or description, or disables or enables it. The change takes effect at once.");
+        var name = change.argument("NAME", "the account's name");
         var account = change.options(new AccountOptions());
-        var state = change.oneOf("--disable", "refuses it from now on", "--enable", "lets it in again");
+        var state = change.oneOf("--disable", "blocks the account", "--enable", "unblocks the account");
         change.prints(
                 _ -> {
                     Boolean disabled =
@@ -114,8 +114,8 @@ public final class AccountCommands {
     }
 
     private static void remove(Declaration noun, Endpoint<Void, Void> endpoint, String kind) {
-        Declaration remove = noun.verb("remove", "Removes one; its logins and tokens end at once.");
-        var name = remove.argument("NAME", "whom");
+        Declaration remove = noun.verb("remove", "Removes an account. Its logins and tokens end at once.");
+        var name = remove.argument("NAME", "the account's name");
         remove.printsJson(
                 api -> {
                     Call.of(endpoint, name.get()).json(api);
@@ -127,8 +127,8 @@ public final class AccountCommands {
     private static void password(Declaration users) {
         Declaration password = users.verb(
                 "password",
-                "Gives a user another password. Without a file the server chooses one, and it is printed this once.");
-        var name = password.argument("NAME", "whom");
+                "Sets a user's password. Without --password-file, the server generates a password, which is printed only once.");
+        var name = password.argument("NAME", "the account's name");
         var file = password.optionOf(
                 "--password-file FILE", "a file whose first line is the password; - is standard input", Path.class);
         password.prints(
@@ -158,19 +158,19 @@ public final class AccountCommands {
     private static void token(Declaration accounts) {
         Declaration token = accounts.verb(
                 "token",
-                "Makes a token and prints it, this once and nothing else.",
+                "Creates a token, and prints only the token. You cannot read it again later.",
                 "Example: trimtab service-accounts token ci pipeline --days 30 > token; trimtab targets --token-file token");
-        var account = token.argument("ACCOUNT", "whose");
-        var name = token.argument("NAME", "tells the token from the account's others");
-        var days = token.option("--days DAYS", "how long it is good, at most 3650", 90);
+        var account = token.argument("ACCOUNT", "the service account");
+        var name = token.argument("NAME", "a name for the token, unique in the account");
+        var days = token.option("--days DAYS", "how many days the token is valid, at most 3650", 90);
         token.prints(
                 _ -> Call.of(IdentityApi.CREATE_TOKEN, account.get()).body(new NewTokenDto(name.get(), days.get())),
                 issued -> Lines.of("{}", issued.token()));
     }
 
     private static void revoke(Declaration accounts) {
-        Declaration revoke = accounts.verb("revoke", "Makes a token worthless at once.");
-        var account = revoke.argument("ACCOUNT", "whose");
+        Declaration revoke = accounts.verb("revoke", "Revokes a token at once.");
+        var account = revoke.argument("ACCOUNT", "the service account");
         var name = revoke.argument("NAME", "the token's name");
         revoke.printsJson(
                 api -> {

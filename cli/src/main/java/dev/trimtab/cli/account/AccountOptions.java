@@ -11,12 +11,12 @@ final class AccountOptions {
             split = ",",
             paramLabel = "GROUP",
             description = {
-                "the groups that it is in, such as operator, or operator@acme for one target;",
-                "they take the place of all others"
+                "the account's groups, such as operator, or operator@acme for one target;",
+                "they replace its current groups"
             })
     private @Nullable List<String> groups;
 
-    @Option(names = "--description", paramLabel = "TEXT", description = "what people should know of it")
+    @Option(names = "--description", paramLabel = "TEXT", description = "a description of the account")
     private @Nullable String description;
 
     @Nullable List<String> groups() {

@@ -30,12 +30,12 @@ import picocli.CommandLine.Option;
 /** {@code login [--user NAME]}. */
 @Command(
         name = Failures.LOGIN,
-        description = "Gets a token and keeps it for the commands that follow.",
+        description = "Logs in, and saves the token for later commands.",
         footer = {
             "",
             "If the server has an identity provider, you confirm the login in a browser.",
-            "With --user, or if none answers, the password is asked for, or read from standard input when that is no terminal.",
-            "The server, the user and the files for TLS are those of the last login where they are left out.",
+            "With --user, or if no provider answers, the command asks for the password. Without a terminal, it reads the password from standard input.",
+            "The server, the user and the TLS files default to those of the last login.",
             "The token is kept in ~/.config/trimtab/session.json, or in the file that TRIMTAB_SESSION names."
         })
 public final class LoginCommand implements Callable<Integer> {
@@ -48,7 +48,7 @@ public final class LoginCommand implements Callable<Integer> {
     @Option(
             names = "--user",
             paramLabel = "NAME",
-            description = "who logs in with a password; without it who did the last time")
+            description = "the user who logs in with a password; default: the user of the last login")
     private String user = "";
 
     @Option(names = "--password-file", paramLabel = "FILE", description = "a file whose first line is the password")

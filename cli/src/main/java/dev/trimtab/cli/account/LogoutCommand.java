@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 /** {@code logout}. */
 @Command(
         name = "logout",
-        description = "Ends the last login at its server, and forgets its token.",
+        description = "Ends the last login on its server, and deletes the saved token.",
         footer = {"", "If the server does not answer, the token is kept, so that you can try again."})
 public final class LogoutCommand implements Callable<Integer> {
     private final Terminal terminal;

@@ -22,10 +22,10 @@ import picocli.CommandLine.Mixin;
 /** {@code password}. */
 @Command(
         name = "password",
-        description = "Changes your own password. All your other logins end; this one goes on.",
+        description = "Changes your own password. You stay logged in here, and all your other logins end.",
         footer = {
             "",
-            "Both passwords are asked for, or are the first two lines of standard input when that is no terminal."
+            "The command asks for the old and the new password. Without a terminal, it reads them from the first two lines of standard input."
         })
 public final class PasswordCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -48,7 +48,7 @@ public final class PasswordCommand implements Callable<Integer> {
         String present = terminal.password("Present password of " + session.user() + ": ");
         String next = terminal.password("New password: ");
         if (terminal.isInteractive() && !next.equals(terminal.password("The same again: "))) {
-            throw new WrongInputException("the new password was typed in two different ways; nothing is changed");
+            throw new WrongInputException("the two entries of the new password differ; nothing was changed");
         }
         try (ApiClient api = server.connect()) {
             LoginDto issued = Call.of(IdentityApi.CHANGE_MY_PASSWORD)

@@ -25,15 +25,15 @@ public final class PolicyCommand {
 
         var explain = new Declaration(terminal, "explain");
         explain.describe(
-                "Shows what somebody may do at a place, and which rule of which role says so.",
-                "Without --user it is about you. For others you need the right to administer or to audit the server.",
+                "Shows what a user may do at a path, and which role and rule decide that.",
+                "Without --user it shows your own rights. To see the rights of others, you must be an administrator or auditor.",
                 "Example: trimtab policy explain -t acme /site --user olga");
-        var target = explain.requiredOption("-t, --target TARGET", "on which target");
-        var path = explain.optionalArgument("PATH", "where; without it the whole target", ConfigPath.ROOT);
+        var target = explain.requiredOption("-t, --target TARGET", "the target to check");
+        var path = explain.optionalArgument("PATH", "the path to check; default: the whole target", ConfigPath.ROOT);
         var user = explain.optionOf("--user NAME", "a user or service account of the server", String.class);
         var groups = explain.optionOf(
                 "--groups GROUP,...",
-                "somebody with these groups, such as a user of an identity provider",
+                "checks a user with these groups, such as a user of an identity provider",
                 String.class);
         explain.prints(
                 _ -> Call.of(IdentityApi.GET_RIGHTS)

@@ -24,7 +24,7 @@ public final class SessionCommands {
 
     public static void sessions(Declaration sessions) {
         sessions.describe("Lists logins and tokens with their last use, and ends them.");
-        sessions.lists("Lists your own, or those of others.", SessionCommands::list);
+        sessions.lists("Lists your own sessions and tokens, or those of other users.", SessionCommands::list);
 
         Declaration show = sessions.verb("show", "Shows one session or token.");
         var shown = show.argument("ID", "as the list shows it");
@@ -32,7 +32,7 @@ public final class SessionCommands {
 
         Declaration end = sessions.verb("end", "Ends one session or token, or all of one user or service account.");
         var id = end.optionalArgument("ID", "as the list shows it", "");
-        var user = end.option("--user USER", "all of this user, in place of an ID");
+        var user = end.option("--user USER", "ends all sessions and tokens of this user; give no ID then");
         end.printsJson(
                 api -> {
                     if (id.get().isEmpty() == user.get().isEmpty()) {
@@ -50,10 +50,10 @@ public final class SessionCommands {
     }
 
     private static void list(Declaration list) {
-        var all = list.flag("--all", "everybody's");
+        var all = list.flag("--all", "lists the sessions and tokens of all users");
         var user = list.option("--user USER", "those of one user or service account");
-        var limit = list.option("--limit COUNT", "how many at most, up to 10000", 1000);
-        var offset = list.option("--offset COUNT", "how many to skip; for the next page", 0);
+        var limit = list.option("--limit COUNT", "maximum number of rows, up to 10000", 1000);
+        var offset = list.option("--offset COUNT", "number of rows to skip, for the next page", 0);
         list.printsJson(
                 api -> Call.of(IdentityApi.LIST_SESSIONS)
                         .filter("user", all.get() && user.get().isEmpty() ? "*" : user.get())

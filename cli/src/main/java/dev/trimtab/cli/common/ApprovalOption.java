@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 public final class ApprovalOption {
     @Option(
             names = "--request-approval",
-            description = "if that needs a second person, asks for the approval; see 'approvals'")
+            description = "requests an approval if a second person must agree; see 'approvals'")
     private boolean isGiven;
 
     public boolean isGiven() {

@@ -12,7 +12,7 @@ public final class ChangeOptions {
     /** For backends, where the server chooses. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
-    @Option(names = "--comment", paramLabel = "TEXT", description = "why, for the history; up to 1,000 characters")
+    @Option(names = "--comment", paramLabel = "TEXT", description = "the reason for the change, kept in the history; up to 1,000 characters")
     private String comment = "";
 
     @Option(names = "--dry-run", description = "validates and prints the difference; nothing is changed")
@@ -22,7 +22,7 @@ public final class ChangeOptions {
             names = "--wait",
             paramLabel = "SECONDS",
             description =
-                    "waits up to so long until the target's backend has applied the change; exits with 4 if a device has it otherwise")
+                    "waits at most this long for the backend to apply the change; the exit code is 4 if a device then has different values")
     private int waitSeconds;
 
     @Option(
@@ -40,17 +40,17 @@ public final class ChangeOptions {
     @Option(
             names = "--idempotency-key",
             paramLabel = "KEY",
-            description = "the key of an earlier try: what that one has done is not done again")
+            description = "makes a retry safe: give the key of the earlier attempt, and the change is not made twice")
     private String idempotencyKey = "";
 
     @Option(
             names = "--request-approval",
-            description = "if the change needs a second person, asks for that approval; see 'approvals'")
+            description = "requests an approval if the change needs a second person; see 'approvals'")
     private boolean requestsApproval;
 
     @Option(
             names = {"-y", "--yes"},
-            description = "does not ask, not even before an effect that an undo cannot repair")
+            description = "does not ask for confirmation, even for an effect that an undo cannot repair")
     private boolean yes;
 
     boolean yes() {

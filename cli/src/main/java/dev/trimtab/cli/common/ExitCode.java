@@ -21,10 +21,11 @@ public final class ExitCode {
 
     private static Map<String, String> meanings() {
         Map<String, String> meanings = new LinkedHashMap<>();
-        meanings.put(" " + OK, "done");
-        meanings.put(" " + REFUSED, "the server refused it, or you did when you were asked");
-        meanings.put(" " + USAGE, "the command line or a file that it names is wrong; nothing was changed");
+        meanings.put(" " + OK, "success");
+        meanings.put(" " + REFUSED, "the server refused the request, or you answered no");
+        meanings.put(" " + USAGE, "the command line or an input file is wrong; nothing was changed");
         meanings.put(" " + NO_VERDICT, "no server answers, or the outcome is not known");
+        meanings.put(" " + DIFFERENT, "status found alarms, plan --exit-code found changes, or a device has different values after --wait");
         return Collections.unmodifiableMap(meanings);
     }
 }

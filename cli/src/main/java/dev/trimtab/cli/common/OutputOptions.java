@@ -29,7 +29,7 @@ public final class OutputOptions {
             names = {"-o", "--output"},
             paramLabel = "FORM",
             defaultValue = "table",
-            description = "table for people, json or yaml for programs: the API's own document")
+            description = "table for people; json or yaml for programs, as the API returns it")
     private Form form = Form.table;
 
     public OutputOptions(Terminal terminal) {

@@ -13,10 +13,10 @@ public final class PageOptions {
     @Mixin
     private final SelectorOption selector = new SelectorOption();
 
-    @Option(names = "--limit", paramLabel = "COUNT", description = "how many at most, up to 1000; all without it")
+    @Option(names = "--limit", paramLabel = "COUNT", description = "maximum number of rows, up to 1000; default: all")
     private @Nullable Integer limit;
 
-    @Option(names = "--offset", paramLabel = "COUNT", description = "how many to skip; for the next page")
+    @Option(names = "--offset", paramLabel = "COUNT", description = "number of rows to skip, for the next page")
     private @Nullable Integer offset;
 
     public boolean isPaged() {

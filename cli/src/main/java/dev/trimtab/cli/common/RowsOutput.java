@@ -42,7 +42,7 @@ public final class RowsOutput {
             names = "--limit",
             paramLabel = "COUNT",
             description =
-                    "how many rows at most, up to 10000; without it a table has 1000, and the other forms have all")
+                    "maximum number of rows, up to 10000; default: 1000 in a table, and all in other formats")
     private @Nullable Integer limit;
 
     @Option(names = "--after", paramLabel = "TEXT", description = "only the rows after this one; for the next page")

@@ -21,25 +21,25 @@ public final class ServerOptions {
     @Option(
             names = "--server",
             paramLabel = "URL",
-            description = "the server; without it the one of the last login, or http://127.0.0.1:8080")
+            description = "the server's URL; default: the server of the last login, or http://127.0.0.1:8080")
     private @Nullable URI server;
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "a file with a bearer token, in place of the last login's")
+            description = "a file with a bearer token to use instead of the last login")
     private @Nullable Path tokenFile;
 
     @Option(
             names = "--ca",
             paramLabel = "FILE",
-            description = "PEM certificates of the authorities that the server's is checked with; login remembers it")
+            description = "PEM file with the CA certificates that verify the server; login remembers it")
     private @Nullable Path authorities;
 
-    @Option(names = "--cert", paramLabel = "FILE", description = "PEM certificate that the server asks for; the same")
+    @Option(names = "--cert", paramLabel = "FILE", description = "PEM file with your client certificate, if the server requires it; login remembers it")
     private @Nullable Path certificate;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "its PEM key, where that is not in the same file")
+    @Option(names = "--key", paramLabel = "FILE", description = "PEM file with the client certificate's key, if the key is not in the --cert file")
     private @Nullable Path key;
 
     public ServerOptions(Terminal terminal) {

@@ -23,19 +23,19 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description =
-                "Makes the changes of files, of any number of targets, in one transaction; shows the difference first.",
+                "Applies files to one or more targets in one transaction. It shows the difference first.",
         footer = {
             "",
-            "A file has JSON, or YAML with one document or several. Each is an operation:",
+            "A file contains JSON, or one or more YAML documents. Each document is an operation:",
             "",
             "  target: acme                                   # or many, such as 'selector: region=north'",
             "  path: /traffic-class[traffic-class-id=gold]    # all of the target when left out",
             "  operation: update                              # or create, replace, delete, allocate; update when left out",
             "  value: {qci: 4, arp: 2}",
             "",
-            "or a list of them, or an object with 'operations', as POST /api/v1/transactions takes it,",
-            "with its 'revisions' and 'comment'.",
-            "With --target each document is what",
+            "A document can also be a list of operations, or the body of POST /api/v1/transactions:",
+            "an object with 'operations', 'revisions' and 'comment'.",
+            "With --target, each document is a configuration, in the format that",
             "'trimtab get --target T --content config --no-defaults -o yaml' prints."
         })
 public final class ApplyCommand implements Callable<Integer> {
@@ -50,7 +50,7 @@ public final class ApplyCommand implements Callable<Integer> {
             names = {"-f", "--file"},
             arity = "1..*",
             paramLabel = "FILE",
-            description = "a file, a folder with some, or - for standard input")
+            description = "a file, a folder of files, or - for standard input")
     private List<Path> files = List.of();
 
     @Option(
@@ -67,13 +67,13 @@ public final class ApplyCommand implements Callable<Integer> {
 
     @Option(
             names = "--replace",
-            description = "with --target or --selector: what the files together leave out is deleted")
+            description = "with --target or --selector: deletes everything that is in none of the files")
     private boolean replace;
 
     @Option(
             names = "--plan",
             paramLabel = "FILE",
-            description = "makes exactly what 'plan --out' has saved, or refuses because it is stale")
+            description = "applies a plan that 'plan --out' has saved; a stale plan is refused")
     private @Nullable Path plan;
 
     @Mixin
@@ -120,10 +120,10 @@ public final class ApplyCommand implements Callable<Integer> {
 
     private int applyPlan(Path file) throws IOException {
         if (!files.isEmpty() || !target.isEmpty() || !selector.isEmpty() || replace) {
-            throw new WrongInputException("--plan goes with none of --file, --target, --selector and --replace");
+            throw new WrongInputException("--plan cannot be used with --file, --target, --selector or --replace");
         }
         if (rollout.isGiven(change.options())) {
-            throw new WrongInputException("a saved plan is one transaction, and does not go with --rollout");
+            throw new WrongInputException("a saved plan is one transaction, and cannot be used with --rollout");
         }
         ApiRequest request = SavedPlan.request(terminal, file);
         try (ApiClient api = server.connect()) {

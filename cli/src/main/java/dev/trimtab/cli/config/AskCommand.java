@@ -23,15 +23,15 @@ public final class AskCommand {
         ask.describe(
                 "Finds the entries of many targets that match a filter, in configuration and state.",
                 "Example: trimtab ask -l region=north /interfaces/interface 'config/mtu != 9000'",
-                "It exits with " + ExitCode.NO_VERDICT + " if a target could not be checked.");
-        var path = ask.argument("PATH", "a list; or a container, or / for one row of each target");
+                "The exit code is " + ExitCode.NO_VERDICT + " if a target could not be checked.");
+        var path = ask.argument("PATH", "a list; a container or / gives one row for each target");
         var filter =
                 ask.optionalArgument("FILTER", "which entries, such as 'config/mtu != 9000'; all when left out", "");
         var selector = ask.options(new SelectorOption());
         var fields = ask.option(
                 "--fields LEAVES",
-                "the columns, such as config/mtu,state/oper-status; those of the filter when left out");
-        var rule = ask.optionOf("--save RULE", "also saves the question as a new compliance rule", String.class);
+                "the columns, such as config/mtu,state/oper-status; default: the leaves in the filter");
+        var rule = ask.optionOf("--save RULE", "also saves the query as a new compliance rule", String.class);
         var approval = ask.options(new ApprovalOption());
         var output = ask.options(new RowsOutput(ask.terminal()));
         ask.runs(api -> {

@@ -33,9 +33,9 @@ public final class CallCommand {
         call.describe(
                 "Calls a YANG action or RPC, or lists those of a node.",
                 "Example: trimtab call --target plant '/pump[name=a]/start' '{\"speed\": 7}'",
-                "Give an input that has secrets with --file.");
+                "If the input contains secrets, use --file.");
         var target = call.target();
-        var path = call.argument("PATH", "of the node, and then the name of the action", ConfigPath.class);
+        var path = call.argument("PATH", "the path of the node, followed by the name of the action", ConfigPath.class);
         var input = call.optionalArgumentOf("INPUT", "the members of the input, as a JSON object", String.class);
         var file = call.optionOf(
                 "-f, --file FILE",
@@ -64,7 +64,7 @@ public final class CallCommand {
             var action = Call.at(TargetsApi.CALL_ACTION, target.get(), path.get())
                     .body(TypedValues.of(given, model, TypedValues.Nulls.DROP));
             output.print(
-                    api, approval.addTo(action), answer -> answer.isEmpty() ? List.of("done") : Outline.lines(answer));
+                    api, approval.addTo(action), answer -> answer.isEmpty() ? List.of("success") : Outline.lines(answer));
             return ExitCode.OK;
         });
     }

@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         description = "Opens the configuration at a path in an editor, shows the difference, and makes the change.",
         footer = {
             "",
-            "The editor is that of VISUAL or EDITOR, or vi. Nothing is changed if somebody else has changed the same."
+            "The editor is $VISUAL, $EDITOR or vi. If somebody else changes the same values meanwhile, nothing is changed."
         })
 public final class EditCommand implements Callable<Integer> {
 

@@ -24,7 +24,7 @@ public final class ReadCommands {
 
     public static void get(Declaration get) {
         get.describe(
-                "Reads what stands at a path of a target.",
+                "Reads the configuration and state of a target, or a part of it.",
                 "Example: trimtab get --target acme '/traffic-class[traffic-class-id=gold]' -o json");
         var target = get.target();
         var path = get.optionalArgument("PATH", "all when left out", ConfigPath.ROOT);
@@ -50,21 +50,21 @@ public final class ReadCommands {
 
     public static void explain(Declaration explain) {
         explain.describe(
-                "Says what a node is for, what it takes, and which rules hold for it.",
+                "Describes a node of the model: its purpose, type and constraints.",
                 "Example: trimtab explain --target acme /site/slice",
-                "'trimtab pick' lists the values that a leaf may get now.");
+                "'trimtab pick' lists the values that a leaf can have now.");
         var target = explain.target();
         var path = explain.optionalArgument(
-                "PATH", "such as /site/slice, with keys or without; the top when left out", ConfigPath.ROOT);
+                "PATH", "such as /site/slice, with or without keys; default: the root", ConfigPath.ROOT);
         explain.printsJson(api -> Schemas.of(api, target.get()).at(path.get()), SchemaText::lines);
     }
 
     public static void pick(Declaration pick) {
-        pick.describe("Lists the values that a leaf may get.");
-        var target = pick.argument("TARGET", "whose leaf it is");
+        pick.describe("Lists the allowed values of a leaf.");
+        var target = pick.argument("TARGET", "the target that has the leaf");
         var path = pick.argument("PATH", "the leaf, such as /site[site-id=a]/device[device-id=b]/sim-card");
-        var prefix = pick.option("--prefix TEXT", "only values that begin with it");
-        var limit = pick.option("--limit COUNT", "how many at most; default 100", 100);
+        var prefix = pick.option("--prefix TEXT", "only values that begin with this text");
+        var limit = pick.option("--limit COUNT", "maximum number of values; default: 100", 100);
         pick.prints(
                 _ -> Call.of(TargetsApi.GET_PICK_LIST, target.get())
                         .query("path", path.get())

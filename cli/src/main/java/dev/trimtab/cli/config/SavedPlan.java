@@ -40,7 +40,7 @@ public final class SavedPlan {
             saved = Json.object();
         }
         if (saved.path(VERSION).asInt() != 1 || !saved.path("request").isObject()) {
-            throw new WrongInputException(file + " is no plan; 'trimtab plan DIR --out FILE' saves one");
+            throw new WrongInputException(file + " is not a plan; 'trimtab plan DIR --out FILE' saves a plan");
         }
         // The operation belongs to the feature gitops, whose constants this module cannot name.
         return new ApiRequest("POST", "/api/v1/plans/apply")

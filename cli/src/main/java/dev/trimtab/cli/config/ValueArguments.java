@@ -51,12 +51,12 @@ final class ValueArguments {
     @Option(
             names = "--text-file",
             paramLabel = "FILE",
-            description = "takes the text of a file as it is, such as a values.yaml, or of standard input when it is -")
+            description = "uses the unparsed text of a file as the value, such as a values.yaml; - is standard input")
     private @Nullable Path textFile;
 
     @Option(
             names = "--replace",
-            description = "makes it exactly the value, where otherwise the value is merged into it")
+            description = "replaces the node with the value; by default, the value is merged into the node")
     private boolean replace;
 
     ValueArguments(Terminal terminal) {

@@ -26,7 +26,7 @@ public final class WriteCommands {
                 "Writes a value.",
                 "Example: trimtab set --target acme '/traffic-class[traffic-class-id=gold]' '{\"qci\": 4, \"arp\": 2}'",
                 "Many:    trimtab set -l region=north '/interfaces/interface[name=*]/config/mtu' 9000",
-                "A VALUE that begins with a hyphen comes after --, and a member that is null is deleted.");
+                "Put -- before a VALUE that begins with a hyphen. A JSON member that is null is deleted.");
         var targets = set.targets();
         var value = set.options(new ValueArguments(set.terminal()));
         changes(set, api -> value.request(api, targets));
@@ -85,7 +85,7 @@ public final class WriteCommands {
     public static void diff(Declaration diff) {
         diff.describe(
                 "Shows what a set would change, and every rule it would break; nothing is changed.",
-                "Of a delete, 'trimtab delete --dry-run' shows the same. NO_COLOR=1 leaves the colours out.");
+                "To preview a delete, use 'trimtab delete --dry-run'. NO_COLOR=1 turns colours off.");
         var targets = diff.targets();
         var value = diff.options(new ValueArguments(diff.terminal()));
         diff.prints(api -> value.request(api, targets).query("dry-run", true), diff.printer()::wouldChange);
@@ -93,15 +93,15 @@ public final class WriteCommands {
 
     public static void allocate(Declaration allocate) {
         allocate.describe(
-                "Gives leaves the next free address, prefix or VLAN ID.",
+                "Allocates the next free address, prefix or VLAN ID for each leaf.",
                 "Example: trimtab allocate --target sites '/site[name=berlin]/prefix[name=lab]/cidr' --length 25",
-                "A leaf that has a value from the pool keeps it. Several leaves are one transaction.");
+                "A leaf that already has a value from the pool keeps it. All leaves are set in one transaction.");
         var target = allocate.target();
         var paths = allocate.arguments(
                 "PATH", "1..*", "a leaf, such as /site[name=berlin]/vlan[name=LAB]/id", ConfigPath.class);
         var pool = allocate.optionOf(
                 "--pool POOL", "a part of the leaf's pool: a prefix, or a range such as 800..899", String.class);
-        var length = allocate.optionOf("--length BITS", "of the prefix that is wanted", Integer.class);
+        var length = allocate.optionOf("--length BITS", "the length of the prefix to allocate", Integer.class);
         allocate.changesWithoutAsking(_ -> {
             ObjectNode wanted = Json.object();
             pool.get().ifPresent(part -> wanted.put("pool", part));

@@ -32,8 +32,8 @@ public final class CredentialsCommands {
         credentials.verb(new CredentialsSetCommand(credentials.terminal()));
 
         Declaration remove =
-                credentials.verb("remove", "Removes stored credentials. Whatever names them cannot log in any more.");
-        var name = remove.argument("NAME", "which");
+                credentials.verb("remove", "Removes stored credentials. Connections that use them can no longer log in.");
+        var name = remove.argument("NAME", "the name of the credentials");
         remove.changes(_ -> Call.at(TargetsApi.DELETE_DATA, "system", path(name.get(), "")));
     }
 

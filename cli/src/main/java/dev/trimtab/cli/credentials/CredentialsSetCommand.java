@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** {@code credentials set NAME SOURCE...}. No secret is an argument, which other users of the machine could see. */
 @Command(
         name = "set",
-        description = "Stores credentials, in place of all files that they had. Nobody can read them back.",
+        description = "Stores credentials, and replaces all their earlier files. Nobody can read them back.",
         footer = {"", "Example: trimtab credentials set lab ca.crt=lab-ca.pem --ask username --ask password"})
 final class CredentialsSetCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -51,7 +51,7 @@ final class CredentialsSetCommand implements Callable<Integer> {
     @Option(
             names = "--ask",
             paramLabel = "FILE",
-            description = "asks for its content, or takes the next line of standard input")
+            description = "asks for the content of this file, or reads it from the next line of standard input")
     private List<String> asked = new ArrayList<>();
 
     @Option(
@@ -63,7 +63,7 @@ final class CredentialsSetCommand implements Callable<Integer> {
     @Option(
             names = "--fingerprint",
             paramLabel = "SHA256:...",
-            description = "accepts this host key without a question, and no other")
+            description = "accepts only the host key with this fingerprint, and does not ask")
     private List<String> fingerprints = new ArrayList<>();
 
     @Option(names = "--description", paramLabel = "TEXT", description = "what they are for; not secret")

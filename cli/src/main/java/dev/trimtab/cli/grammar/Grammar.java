@@ -52,7 +52,7 @@ public final class Grammar {
     private static CommandSpec list(CommandSpec noun) {
         List.copyOf(noun.positionalParameters()).forEach(noun::remove);
         noun.usageMessage()
-                .description("Lists them, as the command does without a verb.")
+                .description("Lists the entries. You can leave out the word 'list'.")
                 .footer();
         return noun.name("list");
     }
@@ -71,7 +71,7 @@ public final class Grammar {
                         .getter(argument.getter())
                         .setter(argument.setter())
                         .build());
-        noun.usageMessage().description("Shows one, as the command does with " + argument.paramLabel() + ".");
+        noun.usageMessage().description("Shows the details for " + argument.paramLabel() + ". You can leave out the word 'show'.");
         return noun.name("show");
     }
 

@@ -20,16 +20,16 @@ public final class AuditCommand {
     private AuditCommand() {}
 
     public static void declare(Declaration audit) {
-        audit.describe("Lists who did or tried what, the newest first; for auditors and administrators.");
-        var limit = audit.option("--limit COUNT", "how many at most; default 20", 20);
+        audit.describe("Shows the audit log, newest first. For auditors and administrators.");
+        var limit = audit.option("--limit COUNT", "maximum number of rows; default: 20", 20);
         var target = audit.optionalTarget("only events that name this target");
         var selector = audit.options(new SelectorOption());
         var user = audit.option("--by USER", "only what this user did");
-        var action = audit.option("--action ACTION", "only this: sign-in, read, change, rollback, administer or call");
-        var outcome = audit.option("--outcome OUTCOME", "only what ended so: done, denied, failed or unknown");
-        var text = audit.option("--text TEXT", "only what has this in it, such as a path");
-        var since = audit.option("--since TIME", "only later; such as 2026-11-21T10:00:00Z");
-        var until = audit.option("--until TIME", "only earlier");
+        var action = audit.option("--action ACTION", "only this action: sign-in, read, change, rollback, administer or call");
+        var outcome = audit.option("--outcome OUTCOME", "only this outcome: done, denied, failed or unknown");
+        var text = audit.option("--text TEXT", "only events that contain this text, such as a path");
+        var since = audit.option("--since TIME", "only events after this time, such as 2026-11-21T10:00:00Z");
+        var until = audit.option("--until TIME", "only events before this time");
         audit.printsJson(
                 api -> {
                     var search = selector.addTo(Call.of(IdentityApi.LIST_AUDIT_EVENTS))

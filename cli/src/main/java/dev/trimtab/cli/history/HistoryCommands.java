@@ -60,7 +60,7 @@ public final class HistoryCommands {
                 "'trimtab transactions --target T' shows when a target changed, and why.");
         var target = compare.target();
         var from = compare.argument("FROM", "a revision of the target", Long.class);
-        var to = compare.optionalArgumentOf("TO", "another one; the present one when left out", Long.class);
+        var to = compare.optionalArgumentOf("TO", "a second revision; default: the current revision", Long.class);
         compare.prints(
                 _ -> Call.of(TransactionsApi.GET_DIFFERENCE, target.get())
                         .query("from", from.get())
@@ -82,7 +82,7 @@ public final class HistoryCommands {
 
     public static void rollback(Declaration rollback) {
         rollback.describe(
-                "Undoes a transaction with another one. What came later and changed the same must be undone first.");
+                "Undoes a transaction with a new transaction. Later changes of the same values must be undone first.");
         var index = rollback.argument("N", "the transaction to undo", Long.class);
         rollback.changes(_ -> Call.of(TransactionsApi.ROLL_BACK_TRANSACTION, index.get()));
     }

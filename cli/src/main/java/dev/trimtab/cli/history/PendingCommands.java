@@ -41,8 +41,8 @@ public final class PendingCommands {
         new Decision(pending.verb("cancel", "Undoes the change now, and unlocks its targets."))
                 .sends(id -> Call.of(TransactionsApi.CANCEL_COMMIT, id), undo -> cancelled(ApiChangeDto.of(undo)));
 
-        var extend = new Decision(pending.verb("extend", "Sets the deadline anew."));
-        var seconds = extend.verb().requiredSeconds("--confirm-within TIME", "from now, such as 90s, 10m or 2h");
+        var extend = new Decision(pending.verb("extend", "Sets a new deadline."));
+        var seconds = extend.verb().requiredSeconds("--confirm-within TIME", "the time from now until the deadline, such as 90s, 10m or 2h");
         extend.sends(
                 id -> Call.of(TransactionsApi.EXTEND_COMMIT, id).query("confirm-within", seconds.get()),
                 commit ->
@@ -54,7 +54,7 @@ public final class PendingCommands {
         Decision(Declaration verb) {
             this(
                     verb,
-                    verb.argument("ID", "of the commit"),
+                    verb.argument("ID", "the id of the pending commit"),
                     verb.optionalTarget("one of its targets, if several commits have this id"));
         }
 

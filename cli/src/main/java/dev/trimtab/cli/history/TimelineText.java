@@ -15,7 +15,7 @@ final class TimelineText {
     static List<String> lines(JsonNode timeline) {
         if (timeline.path("stages").isEmpty()) {
             return List.of(
-                    "no timeline: the server keeps those of its newest transactions only, and none over a restart");
+                    "no timeline: the server keeps timelines only for its newest transactions, and loses them at a restart");
         }
         double total = timeline.path("stages")
                 .valueStream()

@@ -31,19 +31,19 @@ public final class TransactionsCommand {
 
     public static void declare(Declaration command) {
         command.describe(
-                "Lists what was changed, the newest first; with a number, shows one transaction with all its edits.");
+                "Lists the transactions, newest first. With a number, it shows that transaction with all its edits.");
         var index = command.optionalArgument("N", "the transaction to show", "");
-        var timeline = command.flag("--timeline", "with N: how long each stage took, up to the backends");
-        var limit = command.option("--limit COUNT", "how many at most; default 20", 20);
+        var timeline = command.flag("--timeline", "with N: shows how long each stage took, including delivery to the backends");
+        var limit = command.option("--limit COUNT", "maximum number of rows; default: 20", 20);
         var before = command.option("--before N", "only those before this transaction");
         var target = command.optionalTarget("only those that changed this target");
         var selector = command.options(new SelectorOption());
         var path = command.optionOf(
-                "--path PATH", "only those that changed something there; needs a target", ConfigPath.class);
+                "--path PATH", "only those that changed something at this path; needs a target", ConfigPath.class);
         var principal = command.option("--by USER", "only those of this user");
         var comment = command.option("--comment TEXT", "only those with this text in their comment");
-        var since = command.option("--since TIME", "only later ones; such as 2026-11-21T10:00:00Z");
-        var until = command.option("--until TIME", "only earlier ones");
+        var since = command.option("--since TIME", "only those after this time, such as 2026-11-21T10:00:00Z");
+        var until = command.option("--until TIME", "only those before this time");
         OutputOptions output = command.output();
         command.runs(api -> {
             if (index.get().isEmpty() && !timeline.get()) {

@@ -34,11 +34,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description =
-                "Shows changes as they are made, what backends answer, and how targets are, until it is interrupted.",
+                "Streams changes, the answers of backends and the status of targets, until you press Ctrl-C.",
         footer = {
             "",
             "Example: trimtab watch --target acme /site[site-id=berlin]",
-            "Programs get one JSON object a line, or one YAML document each."
+            "With -o json, each event is one line. With -o yaml, each event is one document."
         })
 public final class WatchCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -54,7 +54,7 @@ public final class WatchCommand implements Callable<Integer> {
     @Option(
             names = {"-t", "--target"},
             paramLabel = "TARGET",
-            description = "only this one; all when left out")
+            description = "only this target; default: all")
     private String target = "";
 
     @Parameters(
@@ -62,7 +62,7 @@ public final class WatchCommand implements Callable<Integer> {
             arity = "0..1",
             defaultValue = "/",
             paramLabel = "PATH",
-            description = "only changes there, below, or of what it is in; needs a target")
+            description = "only changes at, below or above this path; needs a target")
     private ConfigPath path = ConfigPath.ROOT;
 
     @Mixin

@@ -25,10 +25,10 @@ public final class KeyCommands {
     public static void keys(Declaration keys) {
         keys.describe("Shows and changes the keys that encrypt the data, sign logins and seal secrets in Git.");
         keys.lists(
-                "Shows the age of each key, and how far a change of the data key has got.",
+                "Shows the age of each key, and the progress of a data key rotation.",
                 list -> list.prints(_ -> Call.of(KeysApi.LIST_KEYS), KeyText::status));
         ShowVerb.addTo(keys, Names.KEYS, "key", "KEY");
-        rotate(keys.verb("rotate", "Changes one key while the server serves."));
+        rotate(keys.verb("rotate", "Rotates one key while the server runs."));
         keys.verb(LocalCommands.newKeyFile());
 
         Declaration theft = keys.verb(
@@ -42,8 +42,8 @@ public final class KeyCommands {
     private static void rotate(Declaration rotate) {
         var key = rotate.argument("KEY", "data, signing or sealing");
         var atOnce = rotate.flag(
-                "--at-once", "for the signing key: the earlier one is not accepted any more, which ends every session");
-        var waits = rotate.flag("--wait", "for the data key: shows the progress until the earlier one is retired");
+                "--at-once", "for the signing key: stops accepting the old key, which ends every session");
+        var waits = rotate.flag("--wait", "for the data key: shows the progress until the old key is retired");
         OutputOptions output = rotate.output();
         rotate.runs(api -> {
             JsonNode answer = Call.of(KeysApi.ROTATE_KEY, key.get())

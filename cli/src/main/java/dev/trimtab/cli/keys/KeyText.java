@@ -41,7 +41,7 @@ final class KeyText {
 
     static boolean isDone(KeysDto status) {
         return status.olderDataKeys().isEmpty()
-                && status.nodes().stream().allMatch(node -> node.stage().equals("done"));
+                && status.nodes().stream().allMatch(node -> node.stage().equals("success"));
     }
 
     static String progress(KeysDto status) {
@@ -77,7 +77,7 @@ final class KeyText {
 
     static List<String> afterTheft(RotationDto rotation) {
         List<String> lines = new ArrayList<>(rotation.done());
-        lines.addAll(List.of("", "The thief has these. Change each at its system, and then here:"));
+        lines.addAll(List.of("", "The thief has these secrets. Change each in its own system, and then here:"));
         rotation.exposed().forEach(one -> lines.add("  " + one));
         lines.addAll(List.of(
                 "  the password of each user in 'trimtab users', since its hash allows guessing",

@@ -14,44 +14,41 @@ final class ClusterCommands {
 
     static Syntax cluster() {
         var cluster = new Syntax("cluster");
-        cluster.describe("Creates a cluster of three or five nodes, changes it, and shows how it is.\n"
-                + "It needs a node's settings, and no login; see docs/how-to/run-a-cluster.md.");
+        cluster.describe("Creates, changes and shows a cluster of three or five nodes.\nIt needs a node's settings, but no login; see docs/how-to/run-a-cluster.md.");
         cluster.spec().usageMessage().synopsisSubcommandLabel("COMMAND");
         issue(
                 verb(
                         cluster,
                         "issue",
-                        "Writes one file for each node, for its setting cluster-file: address, certificate, key and the data key.\n"
-                                + "For a new cluster it makes the CA, and the data key if there is none. It overwrites nothing."));
+                        "Writes a file for each node, with its address, certificate, private key and the data key.\nThe setting cluster-file names this file. For a new cluster, the command also creates the CA, and a data key if there is none. It overwrites nothing."));
 
-        Syntax newCa = verb(cluster, "new-ca", "Makes a CA that is to replace the cluster's. It overwrites nothing.");
-        var file = newCa.argument("FILE", "for its certificate and key");
+        Syntax newCa = verb(cluster, "new-ca", "Creates a CA to replace the cluster's current CA. It overwrites nothing.");
+        var file = newCa.argument("FILE", "the file to write the CA's certificate and key to");
         newCa.executes(() -> Program.SERVER.run(List.of("cluster", "new-ca", "", "", file.get())));
 
         Syntax init = verb(
                 cluster,
                 "init",
                 "Creates a cluster. The node becomes its first member, with all the data that it has.");
-        send(init, 60, () -> init.flag("--if-missing", "succeeds also if the cluster exists already"));
+        send(init, 60, () -> init.flag("--if-missing", "also succeeds if the cluster already exists"));
         Syntax join = verb(
                 cluster,
                 "join",
-                "Adds the node, whose data folder is empty, to a cluster. Returns when it has caught up.");
+                "Adds this node to a cluster, and waits until it has caught up. Its data folder must be empty.");
         send(join, 60, () -> join.argument("HOST:PORT", "any member of the cluster"));
         Syntax status = verb(
                 cluster,
                 "status",
-                "Shows the members and how many may fail, also without a leader. The exit code is then 1.");
+                "Shows the members, and how many of them may fail. It also works without a leader, but the exit code is then 1.");
         send(status, 0, () -> format(status));
         Syntax remove = verb(cluster, "remove", "Removes a member, unless the others would have no majority.");
-        send(remove, 0, () -> remove.argument("MEMBER", "its name, with or without the suffix, or its address"));
+        send(remove, 0, () -> remove.argument("MEMBER", "the member's name, with or without the suffix, or its address"));
         Syntax transfer = verb(cluster, "transfer-leader", "Makes another member the leader.");
-        send(transfer, 0, () -> transfer.optionalArgument("MEMBER", "default: any that is ready", ""));
+        send(transfer, 0, () -> transfer.optionalArgument("MEMBER", "the new leader; default: any member that is ready", ""));
         Syntax recover = verb(
                 cluster,
                 "recover",
-                "Makes the node the only member of a new cluster, after the majority is lost for good.\n"
-                        + "Changes that only the lost members had are gone. Those members must never start again with their data.");
+                "Makes this node the only member of a new cluster, after the majority is permanently lost.\nChanges that only the lost members had are gone. Those members must never start again with their data.");
         send(recover, 0, () -> confirmation(recover));
         return cluster;
     }
@@ -65,12 +62,12 @@ final class ClusterCommands {
 
     private static void issue(Syntax issue) {
         var settings = issue.options(new SettingsOption());
-        var nodes = issue.arguments("HOST[:PORT]", "1..*", "where the other nodes reach each one", String.class);
+        var nodes = issue.arguments("HOST[:PORT]", "1..*", "the address of each node, as the other nodes reach it", String.class);
         var ca = issue.option("--ca FILE", "the CA's certificate and key; default: cluster-ca.pem", "cluster-ca.pem");
-        var trusted = issue.option("--trust FILE", "a second CA that the nodes trust, while the CA is changed");
-        var folder = issue.option("--into FOLDER", "for the files; default: the current one");
+        var trusted = issue.option("--trust FILE", "a second CA that the nodes trust while you replace the CA");
+        var folder = issue.option("--into FOLDER", "the folder to write the files to; default: the current folder");
         var days = issue.option("--days DAYS", "how long the certificates are valid, 1 to 3650; default: 730", 730);
-        var hasNewKey = issue.flag("--new-key", "gives the files a new key, before those of the present key file");
+        var hasNewKey = issue.flag("--new-key", "adds a new data key to the files, ahead of the keys in the current key file");
         issue.executes(() -> {
             var first = Stream.of(
                     "cluster",
@@ -93,7 +90,7 @@ final class ClusterCommands {
         var node = verb.option("--node HOST:PORT", "the node to ask; default: the setting cluster-address");
         var wait = verb.option(
                 "--wait SECONDS",
-                "retries so long while the node cannot be reached; default: 60 for init and join, else 0",
+                "how long to retry while the node is unreachable; default: 60 for init and join, else 0",
                 waitByDefault);
         Supplier<?> argument = own.get();
         verb.executes(() -> {
@@ -117,7 +114,7 @@ final class ClusterCommands {
     }
 
     private static Supplier<String> confirmation(Syntax recover) {
-        var isConfirmed = recover.requiredFlag("--others-are-lost", "confirms that they will not return");
+        var isConfirmed = recover.requiredFlag("--others-are-lost", "confirms that the other members will never return");
         return () -> {
             if (!isConfirmed.get()) {
                 throw new WrongInputException("recover needs --others-are-lost");

@@ -16,13 +16,13 @@ import picocli.CommandLine.Option;
             "It stays up until Ctrl-C. Its data is in a temporary folder."
         })
 final class DemoCommand implements Callable<Integer> {
-    @Option(names = "--check", description = "asserts every stage and ends")
+    @Option(names = "--check", description = "checks the result of every stage, and exits")
     private boolean check;
 
     @Option(
             names = "--nodes",
             paramLabel = "COUNT",
-            description = "3 or 5: shows a cluster whose leader is killed, at free ports")
+            description = "3 or 5: runs a cluster on free ports, and kills its leader")
     private int nodes = 1;
 
     @Option(
@@ -35,19 +35,19 @@ final class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--empty",
-            description = "shows no stage: a server without targets beside the simulators, for the tutorials")
+            description = "starts only the simulators and a server without targets, for the tutorials")
     private boolean empty;
 
     @Option(
             names = "--rest-port",
             paramLabel = "PORT",
-            description = "of the portal and REST; without it 8080, or a free one if that is taken")
+            description = "the port of the portal and REST; default: 8080, or a free port if 8080 is in use")
     private @Nullable Integer restPort;
 
     @Option(
             names = "--gnmi-port",
             paramLabel = "PORT",
-            description = "of gNMI; without it 9339, or a free one if that is taken")
+            description = "the gNMI port; default: 9339, or a free port if 9339 is in use")
     private @Nullable Integer gnmiPort;
 
     @Override

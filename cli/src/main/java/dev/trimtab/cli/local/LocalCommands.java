@@ -28,7 +28,7 @@ public final class LocalCommands {
                         "plugin-host",
                         _ -> ForwardingCommand.of(
                                 "plugin-host",
-                                "Runs the code of a model in a process of its own.",
+                                "Runs a model's plugin in a separate process.",
                                 Program.PLUGIN_HOST)));
     }
 
@@ -46,15 +46,14 @@ public final class LocalCommands {
 
     private static Syntax restore(Terminal terminal) {
         var restore = new Syntax("restore");
-        restore.describe("Unpacks a backup into the empty data folder of a stopped server.\n"
-                + "The settings name the data folder, and the key file of the server that the backup was taken of.");
+        restore.describe("Unpacks a backup into the empty data folder of a stopped server.\nThe settings must name the data folder, and the key file of the server that made the backup.");
         var settings = restore.options(new SettingsOption());
         var backup = restore.argument("FILE", "the backup");
         var way = restore.oneOf(
                 "--hold",
                 "sends nothing to a backend that differs, until you adopt or correct it; the default at a terminal",
                 "--no-hold",
-                "gives every backend the configuration of the backup");
+                "sends the backup's configuration to every backend");
         restore.executes(() -> {
             if (way.get().isEmpty() && !terminal.isInteractive()) {
                 terminal.warn(
@@ -70,8 +69,7 @@ public final class LocalCommands {
     private static Syntax resetPassword() {
         var reset = new Syntax("reset-password");
         reset.describe(
-                "Gives an administrator a new password, on the data of a stopped server, or in a running cluster.\n"
-                        + "The user is made an administrator and enabled, or added.");
+                "Gives an administrator a new password, on a stopped server or in a running cluster.\nIt enables the user and makes the user an administrator. A missing user is added.");
         var settings = reset.options(new SettingsOption());
         var user = reset.optionalArgument("USER", "default: admin", "admin");
         reset.executes(() -> settings.run("reset-password", user.get()));
@@ -82,8 +80,7 @@ public final class LocalCommands {
     public static Syntax newKeyFile() {
         var make = new Syntax("new-file");
         make.describe(
-                "Writes a key file with a new key, and with the keys of the present one behind it. It overwrites nothing.\n"
-                        + "Run it where the server's settings and key file are.");
+                "Writes a key file that has a new key, followed by the keys of the current file. It overwrites nothing.\nRun it on the machine that has the server's settings and key file.");
         var settings = make.options(new SettingsOption());
         var file = make.argument("FILE", "the new file");
         make.executes(() -> settings.run("new-key-file", file.get()));

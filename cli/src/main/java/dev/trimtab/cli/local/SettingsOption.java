@@ -11,8 +11,7 @@ final class SettingsOption {
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "the server's settings file. A variable such as TRIMTAB_REST_PORT overrides its setting, rest-port;"
-                            + " see docs/how-to/run-a-server.md")
+                    "the server's settings file. Environment variables override it, such as TRIMTAB_REST_PORT for rest-port; see docs/how-to/run-a-server.md")
     private @Nullable String file;
 
     /** Runs the server's program with these arguments and the settings file. */

@@ -26,13 +26,13 @@ public final class ModelCommands {
         models.lists(
                 "Lists the models that the server has loaded.",
                 list -> list.prints(_ -> Call.of(ModelsApi.LIST_MODELS), ModelCommands::table));
-        show(models.verb("show", "Shows one model: its modules, and how its code is."));
+        show(models.verb("show", "Shows a model with its modules and the status of its plugin."));
         models.verb(new ModelsAddCommand(models.terminal()));
         ModelUpdate.declare(
                 models.verb(
                         "update",
-                        "Adds a new version of a target's model with the modules that its NETCONF device has now, and previews the migration."));
-        remove(models.verb("remove", "Removes a model that was added and that no target has."));
+                        "Fetches the current modules of a target's NETCONF device as a new model version, and previews the migration."));
+        remove(models.verb("remove", "Removes an added model that no target uses."));
         models.verb(LocalCommands.compareModels());
     }
 

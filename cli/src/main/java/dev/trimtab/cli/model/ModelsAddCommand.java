@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 /** {@code models add FILE... --name NAME --version VERSION}. */
 @Command(
         name = "add",
-        description = "Adds a model, which has an API at once.",
+        description = "Adds a model. Its API is available at once.",
         footer = {"", "Example: trimtab models add yang/ --name lamp --version 1.0.0 --implement lamp"})
 final class ModelsAddCommand implements Callable<Integer> {
     /** A model of a million nodes takes up to minutes. */
@@ -48,13 +48,13 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE",
-            description = "a .yang file, or a folder with some in it or below it")
+            description = "a .yang file, or a folder to search for such files, with its subfolders")
     private List<Path> files = List.of();
 
     @Option(
             names = "--from-device",
             paramLabel = "HOST[:PORT]",
-            description = "in place of files: fetches the YANG of a NETCONF device, with its features and deviations")
+            description = "fetches the YANG from a NETCONF device instead of files, with its features and deviations")
     private @Nullable String device;
 
     @Option(names = "--credentials", paramLabel = "NAME", description = "the server's credentials for that device")
@@ -69,7 +69,7 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Option(names = "--version", required = true, paramLabel = "VERSION", description = "its version, such as 2.1.0")
     private String version = "";
 
-    @Option(names = "--title", paramLabel = "TEXT", description = "one line for people")
+    @Option(names = "--title", paramLabel = "TEXT", description = "a one-line title for the model")
     private String title = "";
 
     @Option(
@@ -77,8 +77,8 @@ final class ModelsAddCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "MODULE",
             description = {
-                "a module that the model implements; only what these need is added;",
-                "'openconfig-*' stands for several; default: all"
+                "a module to implement; only these modules and their dependencies are added;",
+                "'openconfig-*' matches several; default: all"
             })
     private Set<String> implemented = Set.of();
 
@@ -87,8 +87,8 @@ final class ModelsAddCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "MODULE",
             description = {
-                "a module that a name without a module means,",
-                "where several modules have a node of that name"
+                "the module to use for an unqualified node name",
+                "if several modules have a node of that name"
             })
     private Set<String> preferred = Set.of();
 
@@ -97,7 +97,7 @@ final class ModelsAddCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "QUIRK",
             description = {
-                "where the modules mean something else than YANG says:",
+                "a nonstandard use of YANG in the modules:",
                 "anchored-patterns (^ and $ are anchors),",
                 "typed-comparisons (. = false() compares the value)"
             })
@@ -111,19 +111,19 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "refuses a model with faults; the default with files")
     private boolean strict;
 
-    @Option(names = "--jar", paramLabel = "NAME", description = "the model's code: a jar in the server's plugin folder")
+    @Option(names = "--jar", paramLabel = "NAME", description = "the model's plugin: a jar in the server's plugin folder")
     private @Nullable String jar;
 
     @Option(
             names = "--process",
             paramLabel = "HOST:PORT",
-            description = "the model's code: a plugin host that the server reaches there")
+            description = "the model's plugin: the address of a plugin host")
     private @Nullable String process;
 
     @Option(
             names = "--tls-name",
             paramLabel = "NAME",
-            description = "name that the plugin host's certificate is for, where it is not HOST")
+            description = "the name in the plugin host's certificate, if it differs from HOST")
     private @Nullable String tlsName;
 
     @Mixin

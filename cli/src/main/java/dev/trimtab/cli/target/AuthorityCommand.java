@@ -33,8 +33,8 @@ public final class AuthorityCommand {
         var path = authority.optionalArgument("PATH", "all of the target when left out", ConfigPath.ROOT);
         var time = authority.option(
                 "--override TIME",
-                "lets what Git or a service owns there be written for so long, such as 30m or 2h; then their values come back");
-        var reason = authority.option("-m, --reason TEXT", "why it is overridden");
+                "allows writes to values that Git or a service owns for this time, such as 30m or 2h; then the owner's values are restored");
+        var reason = authority.option("-m, --reason TEXT", "the reason for the override");
         var end = authority.flag("--end-override", "ends the override of this path now");
         authority.runs(api -> {
             if (time.get().isEmpty() != reason.get().isEmpty()
@@ -59,7 +59,7 @@ public final class AuthorityCommand {
 
     private static int seconds(String time) {
         if (!time.matches("\\d{1,4}[smhd]")) {
-            throw new WrongInputException("'" + time + "' is no time such as 90s, 30m, 2h or 1d");
+            throw new WrongInputException("'" + time + "' is not a time such as 90s, 30m, 2h or 1d");
         }
         int last = time.length() - 1;
         return Integer.parseInt(time.substring(0, last)) * SECONDS.getOrDefault(time.substring(last), 1);

@@ -38,8 +38,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description =
-                "Makes what a device has configured the configuration of its target. With --address and --model the"
-                        + " target is added first.")
+                "Imports a device's current configuration into its target. With --address and --model, it adds the target first.")
 public final class ImportCommand implements Callable<Integer> {
     private static final int TRIES = 15;
     private static final String WAITING = "pending|unreachable";
@@ -54,7 +53,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Mixin
     private final SelectorOption selector = new SelectorOption();
 
-    @Option(names = "--address", paramLabel = "HOST", description = "where the device is, for a new target")
+    @Option(names = "--address", paramLabel = "HOST", description = "the device's address, for a new target")
     private String address = "";
 
     @Option(names = "--port", paramLabel = "PORT", description = "its port; 9339 when left out, or 830 with --netconf")
@@ -70,7 +69,7 @@ public final class ImportCommand implements Callable<Integer> {
             names = "--profile",
             paramLabel = "NAME",
             description =
-                    "its dialect, such as ios-xe, sr-linux or sonic. With NETCONF the hello chooses one, unless you name it, such as junos or netconf-sha1")
+                    "the device profile, such as ios-xe, sr-linux, sonic, junos or netconf-sha1. With NETCONF, the default comes from the device's hello message")
     private String profile = "";
 
     @Option(names = "--netconf", description = "the device speaks NETCONF, not gNMI")
@@ -79,7 +78,7 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--no-tls", description = "the device does not speak TLS")
     private boolean plain;
 
-    @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, where the target has several")
+    @Option(names = "--backend", paramLabel = "NAME", description = "the backend to read, if the target has several")
     private String backend = "";
 
     @Option(names = "--dry-run", description = "only shows what would be imported")
@@ -239,7 +238,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private static List<String> left(ImportPreviewDto found) {
         return found.foreign().stream()
-                .map(one -> Plain.line("left on the device: {}: {} ({})", one.path(), one.message(), one.rule()))
+                .map(one -> Plain.line("not imported: {}: {} ({})", one.path(), one.message(), one.rule()))
                 .toList();
     }
 }

@@ -32,12 +32,12 @@ public final class TargetCommands {
 
     public static void targets(Declaration targets) {
         targets.describe(
-                "Lists what can be configured, and how its backend stands to its configuration. One target is shown with the systems behind its adapter.");
+                "Lists the targets with the sync status of their backends. With TARGET, it shows that target and the systems behind its adapter.");
         var name = targets.optionalArgument("TARGET", "the target to show", "");
         var selector = targets.options(new SelectorOption());
-        var search = targets.option("--search TEXT", "only those with this in their name");
+        var search = targets.option("--search TEXT", "only targets whose name contains this text");
         var sync = targets.option("--sync STATES", "only those in one of these states, such as drifted,unreachable");
-        var limit = targets.optionOf("--limit COUNT", "how many at most, up to 1000; all without it", Integer.class);
+        var limit = targets.optionOf("--limit COUNT", "maximum number of rows, up to 1000; default: all", Integer.class);
         var after = targets.option("--after TEXT", "only those after this name; for the next page");
         targets.printsJson(
                 api -> {
@@ -87,10 +87,10 @@ public final class TargetCommands {
     }
 
     public static void accounting(Declaration accounting) {
-        accounting.describe("Shows what a target's adapter does not send as it is configured, and why.");
+        accounting.describe("Shows the configured values that a target's adapter does not send or sends differently, and why.");
         var target = accounting.argument("TARGET", "the target's name");
         var path = accounting.optionalArgument("PATH", "only what concerns this node", "/");
-        var all = accounting.flag("--all", "also labels, and what is disabled or unused; implied by a PATH");
+        var all = accounting.flag("--all", "also lists labels, and disabled or unused nodes; a PATH implies this");
         accounting.prints(
                 _ -> Call.of(TargetsApi.GET_ACCOUNTING, target.get()).query("path", path.get()),
                 answer -> remarks(answer, target.get(), all.get() || !path.get().equals("/")),
@@ -111,19 +111,19 @@ public final class TargetCommands {
     }
 
     public static void drift(Declaration drift) {
-        drift.describe("Shows where a target's backend differs from the configuration, and settles it.");
+        drift.describe("Shows where a target's backend differs from the configuration. It can also correct or adopt this drift.");
         var target = drift.optionalArgument("TARGET", "the target's name", "");
         var selector = drift.options(new SelectorOption());
         var way = drift.oneOf(
                 "--correct",
-                "gives the backend the configuration again, and ends a hold after a restore",
+                "sends the configuration to the backend again, and ends a hold after a restore",
                 "--adopt",
-                "makes what the backend has the configuration");
+                "changes the configuration to match the backend");
         var dryRun = drift.flag("--dry-run", "with --adopt: only shows what would change");
         var frees = drift.flag(
-                "--free-values", "with --correct: lets pools hand out again what the backend used at a restore");
+                "--free-values", "with --correct: lets pools allocate the values again that were found on the backend after a restore");
         var approval = drift.options(new ApprovalOption());
-        drift.reword("--request-approval", "if --adopt needs a second person, asks for that approval; see 'approvals'");
+        drift.reword("--request-approval", "requests an approval if --adopt needs a second person; see 'approvals'");
 
         OutputOptions output = drift.output();
         drift.runs(api -> {
@@ -174,12 +174,12 @@ public final class TargetCommands {
     private static List<String> differences(DriftDto drift, String target) {
         if (!drift.known()) {
             return Lines.of(
-                    "not known now: the backend is being changed, has refused a change, is an adapter that is held, cannot be reached or does not tell what it has; see 'targets {}'",
+                    "drift is not known now: the backend is being changed, has refused a change, is a held adapter, is unreachable or cannot be read; see 'targets {}'",
                     target);
         }
         var lines = new Lines();
         if (!drift.additionsOrEmpty().isEmpty()) {
-            var added = new Table("added by others, and no drift", "backend has");
+            var added = new Table("added by others (not counted as drift)", "backend has");
             drift.additionsOrEmpty().forEach(edit -> added.row(edit.path(), edit.before()));
             lines.addAll(added.lines()).add("");
         }
@@ -200,11 +200,10 @@ public final class TargetCommands {
 
     public static void migrate(Declaration migrate) {
         migrate.describe(
-                "Gives targets another version of their model, and migrates their configurations, in one transaction."
-                        + " With --dry-run, names everything that would be lost, invented or changed.");
+                "Migrates targets to another version of their model, in one transaction. --dry-run lists every value that would be lost, added or changed.");
         var version = migrate.requiredOption("--to VERSION", "the version to migrate to");
         var model =
-                migrate.option("--all MODEL", "every target of the model that has another version; for a dry run only");
+                migrate.option("--all MODEL", "all targets of this model that have a different version; only with --dry-run");
         var targets = migrate.arguments("TARGET", "0..*", "the targets to migrate", String.class);
         var selector = migrate.options(new SelectorOption());
         migrate.changesWithoutAsking(api -> {

@@ -44,9 +44,9 @@ final class TargetsAddCommand {
                 "--column HEADING=FIELD",
                 "what a column means, such as 'OOB IP=address', Serial=label:serial or Rack=ignore");
         var sheet = add.optionOf("--sheet TEXT", "the sheet of a workbook", String.class);
-        var mapsNames = add.flag("--map-names", "makes valid names: small letters, and hyphens for other characters");
+        var mapsNames = add.flag("--map-names", "converts names to valid target names: lower case, with hyphens for other characters");
         var skips = add.flag("--skip-without-address", "leaves out rows whose address is empty");
-        var updates = add.flag("--update", "gives existing targets the values of the file");
+        var updates = add.flag("--update", "updates existing targets with the values in the file");
         var options = add.options(new ChangeOptions());
         var output = add.options(new ChangeOutput(add.terminal(), answer -> lines(TargetImportDto.of(answer))));
         add.runs(api -> {

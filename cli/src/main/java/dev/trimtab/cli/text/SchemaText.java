@@ -127,7 +127,7 @@ public final class SchemaText {
             return "list by " + text(schema, "x-yang-key").replace(" ", ", ");
         }
         if (schema.path("x-yang-kind").asText().equals("leaf-list")) {
-            return "several of " + type(schema.path("items"));
+            return "leaf-list: " + type(schema.path("items"));
         }
         if (schema.has("enum")) {
             return String.join(" | ", each(schema.path("enum")).map(Plain::of).toList());

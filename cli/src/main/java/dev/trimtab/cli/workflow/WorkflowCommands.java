@@ -28,35 +28,35 @@ public final class WorkflowCommands {
     private WorkflowCommands() {}
 
     public static void workflows(Declaration workflows) {
-        workflows.describe("Lists the workflows that can be started; starts one, and shows and steers what runs.");
+        workflows.describe("Lists and starts workflows, and manages their instances.");
         workflows.prints(_ -> Call.of(WorkflowsApi.LIST_WORKFLOWS), WorkflowText::workflows);
         start(workflows.verb("start", "Starts a workflow, or shows the transactions that it would make."));
-        instances(workflows.verb("instances", "Lists what runs and what has run, the newest first."));
+        instances(workflows.verb("instances", "Lists running and finished instances, newest first."));
         show(
                 workflows.verb(
                         "show",
-                        "Shows an instance: what it did, where it stands and what it waits for. Given the name of a workflow, it shows that."));
+                        "Shows an instance: its steps so far, its status and what it waits for. With a workflow's name, it shows the workflow."));
         cancelFailed(workflows.verb(
                 "cancel-failed",
-                "Ends all instances of a workflow that have failed. What they have changed stays; say why."));
+                "Cancels all failed instances of a workflow. Their changes stay. Give the reason with -m."));
         decide(
-                workflows.verb("retry", "Does the step again at which an instance has failed."),
+                workflows.verb("retry", "Retries the failed step of an instance."),
                 (id, _) -> Call.of(WorkflowsApi.RETRY_WORKFLOW_INSTANCE, id).rawBody(Json.object()));
         decide(
-                workflows.verb("skip", "Goes on behind the step at which an instance has failed; say why."),
+                workflows.verb("skip", "Skips the failed step of an instance, and continues. Give the reason with -m."),
                 (id, why) -> Call.of(WorkflowsApi.SKIP_WORKFLOW_STEP, id).body(new ReasonDto(why)));
         decide(
-                workflows.verb("cancel", "Ends an instance. What it has changed stays; say why."),
+                workflows.verb("cancel", "Cancels an instance. Its changes stay. Give the reason with -m."),
                 (id, why) -> Call.of(WorkflowsApi.CANCEL_WORKFLOW_INSTANCE, id).body(new CancellationDto(why, false)));
         decide(
-                workflows.verb("undo", "Ends an instance and undoes what it has changed; say why."),
+                workflows.verb("undo", "Cancels an instance and undoes its changes. Give the reason with -m."),
                 (id, why) -> Call.of(WorkflowsApi.CANCEL_WORKFLOW_INSTANCE, id).body(new CancellationDto(why, true)));
         decide(
-                workflows.verb("approve", "Says yes to an instance that asks a group you are in."),
+                workflows.verb("approve", "Approves an instance that waits for approval from one of your groups."),
                 (id, why) ->
                         Call.of(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, id).body(new WorkflowDecisionDto(true, why)));
         decide(
-                workflows.verb("refuse", "Says no to an instance that asks a group you are in."),
+                workflows.verb("refuse", "Rejects an instance that waits for approval from one of your groups."),
                 (id, why) ->
                         Call.of(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, id).body(new WorkflowDecisionDto(false, why)));
     }
@@ -70,10 +70,10 @@ public final class WorkflowCommands {
                 Path.class);
         var dryRun = start.flag(
                 "--dry-run",
-                "only shows the transactions that it would make; ends with 0 only if it would be completed");
+                "only shows the transactions that it would make; the exit code is 0 only if it would complete");
         var earlierKey = start.option(
                 "--idempotency-key KEY",
-                "the key of an earlier try: if that one has started an instance, no second one is started");
+                "makes a retry safe: give the key of the earlier attempt, and no second instance is started");
         var wait = new WorkflowWait(start);
         OutputOptions output = start.output();
         start.runs(api -> {
@@ -99,7 +99,7 @@ public final class WorkflowCommands {
         var workflow = instances.option("-w, --workflow NAME", "only those of this workflow");
         var status = instances.option(
                 "--status STATUS", "only those that are running, failed, completed, cancelled or compensated");
-        var limit = instances.option("--limit COUNT", "how many at most, up to 1000; default 100", 100);
+        var limit = instances.option("--limit COUNT", "maximum number of rows, up to 1000; default: 100", 100);
         instances.prints(
                 _ -> Call.of(WorkflowsApi.LIST_WORKFLOW_INSTANCES)
                         .query("limit", limit.get())
@@ -138,7 +138,7 @@ public final class WorkflowCommands {
 
     private static void cancelFailed(Declaration cancel) {
         var name = cancel.argument("NAME", "name of the workflow");
-        var reason = cancel.requiredOption("-m, --reason TEXT", "why; the records of the instances keep it");
+        var reason = cancel.requiredOption("-m, --reason TEXT", "the reason, saved with each instance");
         cancel.printsJson(
                 api -> {
                     var call = Call.of(WorkflowsApi.CANCEL_FAILED_WORKFLOW_INSTANCES, checked(name.get()))
@@ -157,13 +157,13 @@ public final class WorkflowCommands {
     /** @param request takes the instance's id and the reason */
     private static void decide(Declaration verb, BiFunction<String, String, Call<?, WorkflowInstanceDto>> request) {
         var id = verb.argument("ID", "the instance; 'workflows instances' lists them");
-        var reason = verb.option("-m, --reason TEXT", "why; the record of the instance keeps it");
+        var reason = verb.option("-m, --reason TEXT", "the reason, saved with the instance");
         verb.prints(_ -> request.apply(id.get(), reason.get()), WorkflowText::details);
     }
 
     private static String checked(String name) {
         if (!name.matches("[a-z0-9-]+")) {
-            throw new WrongInputException("'" + name + "' is no name of a workflow");
+            throw new WrongInputException("'" + name + "' is not a valid workflow name");
         }
         return name;
     }

@@ -107,7 +107,8 @@ final class WorkflowText {
         int number = 0;
         for (WorkflowTransactionDto transaction : plan.transactions()) {
             number++;
-            lines.add("transaction {}: {}", number, transaction.comment());
+            String comment = Plain.of(transaction.comment());
+            lines.add("transaction {}{}", number, comment.isEmpty() ? "" : ": " + comment);
             transaction
                     .operations()
                     .forEach(one -> lines.add("  {} {} {} {}", one.operation(), one.target(), one.path(), one.value()));

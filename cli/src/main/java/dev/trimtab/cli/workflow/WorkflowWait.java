@@ -20,7 +20,7 @@ final class WorkflowWait {
     WorkflowWait(Declaration command) {
         seconds = command.option(
                 "--wait SECONDS",
-                "waits up to so long until it has ended, has failed or asks somebody; ends with 0 only if it is completed",
+                "waits at most this long for the instance to end, fail or ask for approval; the exit code is 0 only if it completes",
                 0);
     }
 

@@ -33,7 +33,7 @@ class SchemaTextTest {
                 NODE       TYPE                              DEFAULT     DESCRIPTION
                 id         string of 1..8 characters         (required)
                 state/lux  uint64 0..9                       5           Light.
-                colour     several of red | blue or integer
+                colour     leaf-list: red | blue or integer
                 part       list by a, b""");
     }
 

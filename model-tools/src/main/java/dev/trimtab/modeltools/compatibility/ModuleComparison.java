@@ -27,14 +27,14 @@ final class ModuleComparison {
         before.forEach((name, module) -> {
             Module same = after.get(name);
             if (same == null) {
-                findings.add(Impact.BREAKING, place(name), "module", "it is gone");
+                findings.add(Impact.BREAKING, place(name), "module", "the module is gone");
             } else {
                 compare(module, same);
             }
         });
         after.keySet().stream()
                 .filter(name -> !before.containsKey(name))
-                .forEach(name -> findings.add(Impact.NON_BREAKING, place(name), "module", "it is new"));
+                .forEach(name -> findings.add(Impact.NON_BREAKING, place(name), "module", "the module is new"));
     }
 
     private static Map<String, Module> modules(LoadedModel model) {

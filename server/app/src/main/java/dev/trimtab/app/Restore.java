@@ -18,7 +18,7 @@ final class Restore {
             new BackupFile(backup).restore(config.data(), config.dataKey().read(), holds);
             System.out.println(
                     "trimtab: restored into " + config.data().toAbsolutePath()
-                            + "; users have the passwords of the backup. The first start ends all sessions, and lists the tokens that are good again");
+                            + "; users have the passwords of the backup. The first start ends all sessions, and lists the tokens that are valid again, even if they were revoked after the backup");
             if (holds) {
                 System.out.println(
                         "trimtab: a backend that differs will get nothing. When the server runs, see \"trimtab drift -l '*'\"");

@@ -212,7 +212,7 @@ final class Services implements AutoCloseable {
                 .ifPresent(tokens -> say.accept("the restore has ended all sessions"
                         + (tokens.isEmpty()
                                 ? ""
-                                : ". These tokens are good again, also if they were revoked after the backup: "
+                                : ". These tokens are valid again, even if they were revoked after the backup: "
                                         + String.join(", ", tokens) + ". 'trimtab sessions --all' lists them")));
         identities.sessionList().controllers().forEach(this::supervise);
         supervise(PluginFolder.open(

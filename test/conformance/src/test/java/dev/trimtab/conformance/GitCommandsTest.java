@@ -127,7 +127,7 @@ class GitCommandsTest {
                 assertThat(run(1, "apply", "--plan", plan)).contains("stale");
 
                 git.write("edge/chart/gone.yaml", "name: gone", "edge/notes.yaml", "mine: true");
-                assertThat(run(0, "export", files)).contains("edge/notes.yaml is the file of no entry");
+                assertThat(run(0, "export", files)).contains("edge/notes.yaml does not belong to any entry");
                 assertThat(git.work().resolve("edge/chart/gone.yaml")).doesNotExist();
                 assertThat(git.work().resolve("edge/bundle/b.yaml")).content().contains(sealed);
                 Files.delete(git.work().resolve("edge/notes.yaml"));

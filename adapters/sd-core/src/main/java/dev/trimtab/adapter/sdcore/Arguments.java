@@ -15,21 +15,21 @@ record Arguments(AdapterSettings settings, CoreOptions cores, SdCoreSettings pat
             usage: trimtab-sd-core --listen HOST:PORT --data DIR [OPTION]...
 
               --listen HOST:PORT   where to serve gNMI for the Trimtab server
-              --data DIR           where to keep what was accepted; one process uses it at a time
-              --credentials DIR    serve with TLS: DIR has tls.crt and tls.key; with ca.crt, only clients with a
-                                   certificate of that authority are served; with token, only those who show it.
-                                   One of the two is needed where other machines can reach the adapter
-              --accounts FILE      accounts for cores that ask for a login, as JSON:
+              --data DIR           folder for the accepted configuration; only one process can use it at a time
+              --credentials DIR    serve with TLS: DIR has tls.crt and tls.key. With ca.crt, clients need a certificate
+                                   from that CA. With the file token, clients must send that token.
+                                   ca.crt or token is required if other machines can reach the adapter
+              --accounts FILE      accounts for cores that require a login, as JSON:
                                    {"http://core:5000": {"username": "...", "password": "..."}}
-              --authorities FILE   PEM certificates of those that sign the cores' own, where these are no public ones
+              --authorities FILE   PEM file with the CA certificates of the cores, if their CAs are not public
               --forget CORE        the endpoint of a core that is gone for good, such as http://old-core:5000/config:
-                                   when no slice needs it any more, nothing has to be deleted there
-              --request-timeout MS longest wait for an answer of a core or user plane; 5000 by default
+                                   once no slice uses this core, the adapter does not try to delete anything there
+              --request-timeout MS timeout for a request to a core or user plane; 5000 by default
               --timeout-per-subscriber MS
-                                   added to it for each subscriber of a group or slice that is written; 100 by default
-              --help               show this
+                                   added to the timeout for each subscriber of the written group or slice; 100 by default
+              --help               show this help
 
-            Which cores and user planes it speaks to is part of the configuration that it gets.""";
+            The adapter gets the addresses of cores and user planes with its configuration.""";
 
     /**
      * Reads pairs of a name and a value, in any order.

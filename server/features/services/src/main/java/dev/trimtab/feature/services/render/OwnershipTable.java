@@ -33,19 +33,19 @@ public final class OwnershipTable {
 
     /** A command can cause several. They apply in this order, and leave any other owner as it is. */
     public enum OwnerEvent {
-        DETACH("its instance is detached", ImmutableMap.of(Owner.SERVICE, Owner.SHARED, Owner.ADOPTED, Owner.SHARED)),
+        DETACH("the instance is detached", ImmutableMap.of(Owner.SERVICE, Owner.SHARED, Owner.ADOPTED, Owner.SHARED)),
         SHARE(
-                "a followed file has it, an undo brings it back, or an import finds it as the device had it",
+                "a followed file contains the value, an undo restores it, or an import finds the device's original value",
                 ImmutableMap.of(Owner.SERVICE, Owner.SHARED, Owner.ADOPTED, Owner.SHARED)),
-        ADOPTER_LEAVES("the adopting instance no longer wants it", ImmutableMap.of(Owner.ADOPTED, Owner.SERVICE)),
-        GIVE_BACK("`adopt` is unset, or undone", ImmutableMap.of(Owner.ADOPTED, Owner.SHARED)),
-        CLAIM("the first instance wants it", ImmutableMap.of(Owner.NOBODY, Owner.SERVICE, Owner.PERSON, Owner.SHARED)),
-        ADOPT("an instance that wants it has `adopt`", ImmutableMap.of(Owner.SHARED, Owner.ADOPTED)),
+        ADOPTER_LEAVES("the adopting instance releases the value", ImmutableMap.of(Owner.ADOPTED, Owner.SERVICE)),
+        GIVE_BACK("`adopt` is unset, or the adoption is undone", ImmutableMap.of(Owner.ADOPTED, Owner.SHARED)),
+        CLAIM("the first instance claims the value", ImmutableMap.of(Owner.NOBODY, Owner.SERVICE, Owner.PERSON, Owner.SHARED)),
+        ADOPT("an instance with `adopt` claims the value", ImmutableMap.of(Owner.SHARED, Owner.ADOPTED)),
         KEEP(
                 "a person sets the leaf in the transaction that releases it",
                 ImmutableMap.of(Owner.SERVICE, Owner.SHARED)),
         RELEASE(
-                "the last instance no longer wants it",
+                "the last instance releases the value",
                 ImmutableMap.of(Owner.SERVICE, Owner.NOBODY, Owner.SHARED, Owner.PERSON)),
         WITHDRAW(
                 "a person gives up their share",
@@ -53,7 +53,7 @@ public final class OwnershipTable {
         UNDO_SHARE(
                 "the change that gave a person the share is undone",
                 ImmutableMap.of(Owner.SHARED, Owner.SERVICE, Owner.ADOPTED, Owner.SERVICE)),
-        READOPT("it was adopted, and returns by an undo or a resume", ImmutableMap.of(Owner.SERVICE, Owner.ADOPTED));
+        READOPT("an undo or a resume restores an adopted value", ImmutableMap.of(Owner.SERVICE, Owner.ADOPTED));
 
         private final String text;
         private final ImmutableMap<Owner, Owner> next;
@@ -84,11 +84,11 @@ public final class OwnershipTable {
 
     public enum Outcome {
         STAYS("stays"),
-        WRITTEN("the service's is written"),
+        WRITTEN("the service's value is written"),
         DELETED("is deleted"),
         REFUSED("refused"),
         NEEDS_OVERRIDE("needs an override"),
-        DEFERRED("the service's comes when no override covers it");
+        DEFERRED("the service's value is written once no override applies");
 
         private final String text;
 
@@ -103,14 +103,14 @@ public final class OwnershipTable {
 
     /** A command causes at most one. A missing cell cannot occur. */
     public enum ValueEvent {
-        AGREE("it is as the service wants it", Outcome.STAYS, Outcome.STAYS, Outcome.STAYS),
-        CHANGE("the service wants another value", Outcome.WRITTEN, Outcome.REFUSED, Outcome.DEFERRED),
-        EDIT("a person changes or deletes it", Outcome.NEEDS_OVERRIDE, Outcome.NEEDS_OVERRIDE, Outcome.NEEDS_OVERRIDE),
+        AGREE("the value already matches the service", Outcome.STAYS, Outcome.STAYS, Outcome.STAYS),
+        CHANGE("the service needs a different value", Outcome.WRITTEN, Outcome.REFUSED, Outcome.DEFERRED),
+        EDIT("a person changes or deletes the value", Outcome.NEEDS_OVERRIDE, Outcome.NEEDS_OVERRIDE, Outcome.NEEDS_OVERRIDE),
         WITHDRAW("a person gives up their share", Outcome.WRITTEN, Outcome.WRITTEN, Outcome.WRITTEN),
-        RESTORE("its override ends", null, null, Outcome.WRITTEN),
-        RECOVER("a recovery finds a person's value in its way", Outcome.DEFERRED, Outcome.DEFERRED, null),
-        RELEASE("the last instance no longer wants it", Outcome.DELETED, Outcome.STAYS, Outcome.REFUSED),
-        AUTOMATIC_RELEASE("the same by an undo that the server makes", null, null, Outcome.DELETED);
+        RESTORE("the override ends", null, null, Outcome.WRITTEN),
+        RECOVER("a recovery finds a conflicting value that a person has set", Outcome.DEFERRED, Outcome.DEFERRED, null),
+        RELEASE("the last instance releases the value", Outcome.DELETED, Outcome.STAYS, Outcome.REFUSED),
+        AUTOMATIC_RELEASE("the last instance releases the value in an automatic undo", null, null, Outcome.DELETED);
 
         private final String text;
         private final ImmutableMap<ValueState, Outcome> outcomes;

@@ -60,9 +60,9 @@ public final class AlarmCommands implements FeatureCommands {
         alarms.describe("Lists the alarms; acknowledges, closes and shelves them.");
         var target = alarms.optionalTarget("only those of this target");
         var selector = alarms.options(new SelectorOption());
-        var shelved = alarms.flag("--shelved", "the shelved ones");
-        var limit = alarms.option("--limit N", "how many at most, up to 1000; 200 without it", 200);
-        var offset = alarms.optionOf("--offset COUNT", "how many to skip; for the next page", Integer.class);
+        var shelved = alarms.flag("--shelved", "lists the shelved alarms instead");
+        var limit = alarms.option("--limit N", "maximum number of alarms, up to 1000; default: 200", 200);
+        var offset = alarms.optionOf("--offset COUNT", "number of rows to skip, for the next page", Integer.class);
         alarms.prints(
                 _ -> selector.addTo(Call.of(AlarmsApi.LIST_ALARMS))
                         .query("offset", offset.get().orElse(null))
@@ -80,16 +80,16 @@ public final class AlarmCommands implements FeatureCommands {
         var id = show.argument("ALARM", "as the list shows it");
         show.printsJson(api -> Call.of(AlarmsApi.GET_ALARM, id.get()).json(api), Outline::lines);
 
-        setState(alarms.verb("ack", "Says that you are working on it. It still counts."), "ack", "acknowledged");
+        setState(alarms.verb("ack", "Acknowledges an alarm, to show that you are working on it. It still counts as open."), "ack", "acknowledged");
         setState(
                 alarms.verb(
                         "close",
-                        "Says that nothing more is to be done. It counts again if it gets worse or comes back."),
+                        "Closes an alarm that needs no more work. It reopens if it gets worse or is raised again."),
                 "closed",
                 "closed");
-        setState(alarms.verb("reopen", "Takes back ack or close."), "none", "open");
-        shelve(new Action(alarms.verb("shelve", "Hides it for a time.")));
-        new Action(alarms.verb("unshelve", "Brings it back from the shelf."))
+        setState(alarms.verb("reopen", "Reopens an acknowledged or closed alarm."), "none", "open");
+        shelve(new Action(alarms.verb("shelve", "Hides an alarm for a time.")));
+        new Action(alarms.verb("unshelve", "Shows a shelved alarm again."))
                 .calls("unshelve", Json::object, "unshelved");
     }
 

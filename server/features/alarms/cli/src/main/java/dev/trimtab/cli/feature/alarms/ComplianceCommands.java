@@ -19,7 +19,7 @@ final class ComplianceCommands {
                 "Lists the compliance rules, and shows their violations.", "'ask --save RULE' makes a rule.");
         compliance.prints(_ -> Call.of(AlarmsApi.LIST_COMPLIANCE_RULES), ComplianceCommands::table);
 
-        Declaration show = compliance.verb("show", "Lists the violations of a rule, and since when each is there.");
+        Declaration show = compliance.verb("show", "Lists the violations of a rule, with the time when each began.");
         var name = show.argument("RULE", "its name");
         var output = show.options(new RowsOutput(show.terminal()));
         show.runs(api -> output.print(api, Call.of(AlarmsApi.LIST_VIOLATIONS, name.get()), true));

@@ -50,14 +50,14 @@ final class StatusCommand {
 
     static void declare(Declaration command) {
         command.describe(
-                "Shows the alarms, what waits for you, and the rollouts under way.",
-                "It ends with 0 if no alarm needs somebody, with 4 if one does, and with 3 if that is not known.");
+                "Shows the alarms, the items that wait for you, and the running rollouts.",
+                "The exit code is 0 if no alarm needs attention, 4 if an alarm does, and 3 if that is not known.");
         OutputOptions output = command.output();
         var target = command.optionalTarget("only the alarms and rollouts of this target");
         var selector = command.options(new SelectorOption());
         var least = command.option(
                 "--fail-on SEVERITY",
-                "the least severity that makes it end with 4: ${COMPLETION-CANDIDATES}; any without it",
+                "the lowest severity that gives exit code 4: ${COMPLETION-CANDIDATES}; default: any",
                 Severity.indeterminate);
         command.runs(api -> {
             JsonNode status = read(api, target.get(), selector);

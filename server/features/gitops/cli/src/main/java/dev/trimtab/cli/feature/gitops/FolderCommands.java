@@ -31,7 +31,7 @@ final class FolderCommands {
     static void export(Declaration command) {
         command.describe(
                 "Writes configurations as YAML: a folder for each target, a file for each entry of an outermost list.",
-                "Secrets are sealed. In the folder of an exported target, files of entries that are gone are deleted.");
+                "Secrets are sealed. In the folder of an exported target, the files of deleted entries are removed.");
         var directory = command.argument("DIR", "the folder; it is made if it is missing", Path.class);
         var targets = targets(command);
         command.runs(api -> {
@@ -72,7 +72,7 @@ final class FolderCommands {
                 .filter(target -> isOfAllTargets && !exported.contains(target))
                 .toList();
         return new Lines()
-                .addEach("{} is the file of no entry that you see; it is left as it is", unknown)
+                .addEach("{} does not belong to any entry that you can see; it is left as it is", unknown)
                 .addEach(
                         "you may not reveal the secrets of {}: they stay as the files had them, or are written as (secret)",
                         export.masked())
@@ -81,20 +81,20 @@ final class FolderCommands {
                                 + " Following them, or 'plan --prune', would delete it",
                         export.partialOrEmpty())
                 .addEach("{}; it is left as it is, because it may have values that you do not see", faults)
-                .addEach("the folder {} is of no target that you see; it is left as it is", folders)
+                .addEach("the folder {} does not belong to any target that you can see; it is left as it is", folders)
                 .toList();
     }
 
     static void plan(Declaration command) {
         command.describe(
-                "Shows what it would change to make the configuration that of the files in a folder, as export writes them.",
-                "Only targets that have files are compared. 'apply --plan FILE' makes a plan that was saved with --out.");
+                "Compares the files in a folder with the server, and shows the changes that they would make. The files have the format of 'export'.",
+                "Only targets that have files are compared. 'apply --plan FILE' applies a plan that was saved with --out.");
         OutputOptions output = command.output();
         var folder = command.argument("DIR", "the folder", Path.class);
         var targets = targets(command);
-        var prune = command.flag("--prune", "what the files lack is removed");
+        var prune = command.flag("--prune", "also deletes values that are not in the files");
         var out = command.optionOf("--out FILE", "saves the plan; its secrets stay sealed", Path.class);
-        var exitCode = command.flag("--exit-code", "ends with " + ExitCode.DIFFERENT + " if there is a difference");
+        var exitCode = command.flag("--exit-code", "the exit code is " + ExitCode.DIFFERENT + " if there is a difference");
         command.runs(api -> {
             FolderListing listing = listingWithFiles(folder.get(), targets.get());
             var body = new PlanRequestDto(listing.files(), listing.special(), prune.get());

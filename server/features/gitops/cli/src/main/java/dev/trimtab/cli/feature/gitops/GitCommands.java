@@ -44,19 +44,19 @@ public final class GitCommands implements FeatureCommands {
                 "Shows the repositories with their commits, errors and latched values, and the targets that are not restored.");
         git.prints(_ -> Call.of(GitopsApi.LIST_REPOSITORIES), GitText::repositories);
         ShowVerb.addTo(git, repositoryNames(), "repository", "NAME");
-        sync(git.verb("sync", "Fetches, applies and writes now. Ends with 1 if the repository has an error then."));
+        sync(git.verb("sync", "Fetches, applies and writes back now. The exit code is 1 if the repository has an error afterwards."));
         release(git.verb(
                 "release",
-                "Lets a target that is not restored be sent to its backends and written back. For administrators only.",
-                "They get the target as it is now. If it is still empty, what they have of it is deleted."));
+                "Resumes delivery and write-back for a target that a recovery did not restore. For administrators only.",
+                "Its backends and its repository get its current configuration. If the target is still empty, they lose their copy of its configuration."));
         KeyCommand.declare(git.verb(
-                "key", "Prints the public key that secrets are sealed to; saves or replaces the sealing key."));
+                "key", "Prints the public key for sealing secrets; saves or replaces the sealing key."));
     }
 
     private static void sync(Declaration sync) {
         var name = sync.argument("NAME", "the repository");
         var rewrite = sync.flag(
-                "--accept-rewrite", "starts over from the branch as it is now: what Git owns and lacks is deleted");
+                "--accept-rewrite", "accepts a rewritten branch: values that Git owns are deleted if the branch lacks them");
         sync.prints(
                 _ -> Call.of(GitopsApi.SYNC_REPOSITORY, name.get()).body(new SyncRequestDto(rewrite.get())),
                 GitText::repository,
@@ -82,17 +82,17 @@ public final class GitCommands implements FeatureCommands {
 
     private static void recover(Declaration recover) {
         recover.describe(
-                "Restores a whole deployment into an empty server, from a Git repository and all others that it names. For administrators only.");
+                "Restores a whole deployment from Git into an empty server. It also reads the other repositories that this repository names. For administrators only.");
         var url = recover.argument("URL", "the repository, as the server reaches it");
         var branch = recover.option("--branch NAME", "main when left out", "main");
         var folder = recover.option("--folder PATH", "the folder in the repository");
-        var credentials = recover.option("--credentials NAME", "a folder in the server's folder of credentials");
+        var credentials = recover.option("--credentials NAME", "the name of the credentials for the repository");
         var key = recover.optionOf(
                 "--sealing-key FILE", "as 'git key --save' wrote it; needed if there are secrets", Path.class);
         var inherits = recover.flag(
-                "--inherit-bindings", "accounts that the server has already get the restored bindings that name them");
+                "--inherit-bindings", "gives existing accounts the restored bindings that name them");
         var allocates = recover.flag(
-                "--allocate-again", "service instances get new values for the allocated leaves that their files lack");
+                "--allocate-again", "allocates new values for service instances whose files lack an allocated leaf");
         recover.prints(
                 _ -> {
                     RecoveryRequestDto body = new RecoveryRequestDto(url.get())

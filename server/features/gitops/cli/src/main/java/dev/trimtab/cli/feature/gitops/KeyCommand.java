@@ -23,8 +23,8 @@ final class KeyCommand {
         var saved = key.optionOf(
                 "--save FILE", "writes the sealing key, which a recovery needs, to a new file", Path.class);
         var loaded = key.optionOf(
-                "--load FILE", "seals to the key of this file from now on; earlier keys still open", Path.class);
-        var rotate = key.flag("--rotate", "the same with a new key");
+                "--load FILE", "uses the key in this file to seal new secrets; older secrets can still be decrypted", Path.class);
+        var rotate = key.flag("--rotate", "like --load, but generates a new key");
         key.runs(api ->
                 run(api, key.terminal(), saved.get().orElse(null), loaded.get().orElse(null), rotate.get()));
     }

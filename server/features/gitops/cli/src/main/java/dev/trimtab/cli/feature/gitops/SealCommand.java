@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code seal PATH}. */
 @Command(
         name = "seal",
-        description = "Encrypts a secret for one leaf, so that it can stand in a file. Only the server can open it.",
-        footer = {"", "The secret is asked for, or is standard input without its last line break."})
+        description = "Encrypts a secret for one leaf, so that you can put it in a file. Only the server can decrypt it.",
+        footer = {"", "The command asks for the secret, or reads it from standard input without the last line break."})
 final class SealCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -38,7 +38,7 @@ final class SealCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "PATH", description = "the leaf, with all its keys")
     private ConfigPath path = ConfigPath.ROOT;
 
-    @Option(names = "--public-key", paramLabel = "KEY", description = "as 'git key' prints it; then no server is asked")
+    @Option(names = "--public-key", paramLabel = "KEY", description = "the key that 'git key' prints; with it, the command needs no server")
     private String publicKey = "";
 
     @Option(names = "--json", description = "the secret is JSON, such as the values of a leaf-list")
@@ -73,7 +73,7 @@ final class SealCommand implements Callable<Integer> {
         try {
             return isJson ? DocumentReader.DEFAULT.json(secret).json() : TextNode.valueOf(secret);
         } catch (DocumentException _) { // its message may repeat the secret
-            throw new WrongInputException("the secret is no JSON");
+            throw new WrongInputException("the secret is not valid JSON");
         }
     }
 }

@@ -34,23 +34,23 @@ public final class LoopCommands implements FeatureCommands {
     }
 
     private static void loops(Declaration loops) {
-        loops.describe("Lists control loops; shows what one did, pauses it, and decides on its proposals.");
+        loops.describe("Lists, shows and pauses control loops, and commits or discards their proposals.");
         var filter = loops.options(new TargetFilter());
         loops.printsJson(
                 api -> filter.narrow(Call.of(LoopsApi.LIST_LOOPS).json(api), "loops", "target"), LoopText::table);
 
         Declaration show =
-                loops.verb("show", "Shows a loop: its rules, what it changed, what was refused, and what waits.");
+                loops.verb("show", "Shows a loop with its rules, changes, refused changes and open proposals.");
         var shown = loop(show);
         show.printsJson(
                 api -> Call.of(LoopsApi.GET_LOOP, shown.get()).json(api),
                 loop -> LoopText.details(loop, show.printer()));
 
-        setMode(loops.verb("pause", "Refuses all of a loop's changes."), "paused");
-        setMode(loops.verb("propose", "Lets a loop's changes wait for a reviewer."), "propose");
+        setMode(loops.verb("pause", "Pauses a loop. The server refuses all its changes."), "paused");
+        setMode(loops.verb("propose", "Makes a loop's changes wait for a reviewer."), "propose");
         setMode(loops.verb("resume", "Lets a loop commit its changes."), "active");
 
-        Declaration release = loops.verb("release", "Ends the back-offs that people's changes have put on a loop.");
+        Declaration release = loops.verb("release", "Lets a loop change leaves again that it must leave alone after a person's change.");
         var released = loop(release);
         release.tells(
                 _ -> Call.of(LoopsApi.RELEASE_LOOP, released.get()),

@@ -79,7 +79,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
     }
 
     private static void rollouts(Declaration rollouts) {
-        rollouts.describe("Lists rollouts; starts one, and shows and steers it.");
+        rollouts.describe("Lists, starts, shows, pauses, resumes and aborts rollouts.");
         var target = rollouts.optionalTarget("only those of this target");
         rollouts.prints(_ -> Call.of(RolloutsApi.LIST_ROLLOUTS).filter("target", target.get()), RolloutText::table);
         start(rollouts.verb(
@@ -90,14 +90,14 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         show.verb.spec().aliases("status");
         show.sends(id -> Call.of(RolloutsApi.GET_ROLLOUT, id));
 
-        var pause = new Action(rollouts.verb("pause", "Keeps a rollout from changing anything until it is resumed."));
+        var pause = new Action(rollouts.verb("pause", "Pauses a rollout. It changes nothing until you resume it."));
         var whyPaused = pause.reason();
         pause.sends(id -> Call.of(RolloutsApi.PAUSE_ROLLOUT, id).body(new ReasonDto(whyPaused.get())));
 
-        var resume = new Action(rollouts.verb("resume", "Lets a rollout go on that is paused or has failed."));
+        var resume = new Action(rollouts.verb("resume", "Resumes a paused or failed rollout."));
         resume.sends(id -> Call.of(RolloutsApi.RESUME_ROLLOUT, id));
 
-        var abort = new Action(rollouts.verb("abort", "Ends a rollout, and takes back what it has changed."));
+        var abort = new Action(rollouts.verb("abort", "Aborts a rollout, and undoes its changes."));
         var whyAborted = abort.reason();
         var keep = abort.verb.flag("--keep", "leaves every cluster or target as it is");
         abort.sends(
@@ -130,7 +130,7 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         Action(Declaration verb) {
             this.verb = verb;
             name = verb.argument(
-                    "ROLLOUT", "a deployment or a service, for its newest rollout, or the id of a rollout");
+                    "ROLLOUT", "the id of a rollout; or a deployment or service, which means its newest rollout");
             target = verb.optionOf(
                     "-t, --target TARGET", "needed if several targets have such a deployment", String.class);
             follow = verb.flag(

@@ -46,7 +46,7 @@ class RolloutCommandsTest {
             assertThat(server.last().body()).contains("\"selector\":\"a=b\"", "/motd");
             assertThat(delete.apply("-l a=b /motd --rollout=careful --detach").code())
                     .isZero();
-            assertThat(delete.apply("-l a=b /motd --rollout --wait 5").err()).contains("--rollout goes with none of");
+            assertThat(delete.apply("-l a=b /motd --rollout --wait 5").err()).contains("--rollout cannot be used with");
             assertThat(delete.apply("-t one /motd --rollout").err()).contains("--selector");
             assertThat(delete.apply("-l a=b /motd --detach").err()).contains("--detach needs --rollout");
             assertThat(server.lines())

@@ -31,23 +31,23 @@ final class InstanceCommands {
         control(
                 services.verb(
                         "adopt",
-                        "Lets an instance take over the equal values that people have set. They are then deleted with it."),
+                        "Lets an instance take over matching values that people have set. Deleting the instance then deletes these values."),
                 leaves -> leaves.put("adopt", true));
         control(
-                services.verb("suspend", "Removes the values of an instance. It stays, with what was allocated."),
+                services.verb("suspend", "Removes the values that an instance has written. The instance stays, and keeps its allocations."),
                 leaves -> leaves.put("mode", "suspended"));
         // "active" would be a person's value.
         control(
                 services.verb("resume", "Makes a suspended or detached instance active again."),
                 leaves -> leaves.putNull("mode"));
         control(
-                services.verb("detach", "Leaves the values of an instance to people."),
+                services.verb("detach", "Hands the values of an instance over to people. The service stops managing them."),
                 leaves -> leaves.put("mode", "detached"));
     }
 
     private static void list(Declaration list) {
         var name = list.optionalArgument("NAME", "the service; all when left out", "");
-        var target = list.optionalTarget("lists only those that this target holds");
+        var target = list.optionalTarget("lists only the instances in this target");
         var selector = list.options(new SelectorOption());
         var status = list.option("--status STATES", "only those in one of these states, such as drifted,refused");
         list.printsJson(

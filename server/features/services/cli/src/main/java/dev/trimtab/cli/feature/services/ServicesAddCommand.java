@@ -51,14 +51,14 @@ final class ServicesAddCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FOLDER",
             arity = "1..*",
-            description = "its name is that of the service; several are added in one transaction")
+            description = "the service's folder, whose name is the service's name; several are added in one transaction")
     private List<Path> folders = List.of();
 
     @Option(
             names = "--role",
             paramLabel = "ROLE",
             completionCandidates = BuiltInRoles.class,
-            description = "the template reads and writes only what this role may; a new service needs it")
+            description = "the role that limits what the template reads and writes; required for a new service")
     private @Nullable String role;
 
     @Option(
@@ -70,7 +70,7 @@ final class ServicesAddCommand implements Callable<Integer> {
     @Option(
             names = "--shared-label",
             paramLabel = "KEY=VALUE",
-            description = "the same for the targets with this label")
+            description = "like --shared-target, for all targets with this label")
     private List<String> sharedLabels = List.of();
 
     @Option(names = "--allow-loss", description = "lets a new version of the model drop values that instances have")

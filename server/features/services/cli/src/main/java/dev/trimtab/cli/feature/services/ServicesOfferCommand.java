@@ -35,7 +35,7 @@ final class ServicesOfferCommand implements Callable<Integer> {
             names = "--enterprise",
             required = true,
             paramLabel = "ENTERPRISE",
-            description = "whose targets the instances may use")
+            description = "the enterprise whose targets the instances may use")
     private String enterprise = "";
 
     @Option(
@@ -44,13 +44,13 @@ final class ServicesOfferCommand implements Callable<Integer> {
             description = "a label of the new target, which the template can read")
     private Map<String, String> labels = new LinkedHashMap<>();
 
-    @Option(names = "--user", paramLabel = "USER", description = "who may change the instances")
+    @Option(names = "--user", paramLabel = "USER", description = "a user who may change the instances")
     private List<String> users = List.of();
 
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "the same for a group; without both, the enterprise's administrators and operators")
+            description = "a group that may change the instances; default without --user and --group: the enterprise's administrators and operators")
     private List<String> groups = List.of();
 
     @Mixin

@@ -26,7 +26,7 @@ final class SimsEraseCommand {
     static void addTo(Declaration sims) {
         Declaration verb = sims.verb(
                 "erase",
-                "Erases the keys of retired or deleted cards for good, also from the history and from later backups.",
+                "Permanently erases the keys of retired or deleted cards, also from the history and from later backups.",
                 "Example: trimtab sims erase -t acme --site berlin 001010000000101");
         Terminal terminal = verb.terminal();
         var site = verb.options(new SiteOptions());
@@ -40,7 +40,7 @@ final class SimsEraseCommand {
             boolean asks = !dryRun.get() && !yes.get();
             if (asks && !terminal.isInteractive()) {
                 throw new WrongInputException(
-                        "no undo brings erased keys back; give --yes, or look first with --dry-run");
+                        "erased keys cannot be restored; give --yes, or preview with --dry-run");
             }
             var action = approval.addTo(Call.at(TargetsApi.CALL_ACTION, site.target(), site.path("erase-sim-keys")));
             if (asks) {
@@ -71,7 +71,7 @@ final class SimsEraseCommand {
                 if (e.problem().status() != 504 || tries == TRIES) {
                     throw e;
                 }
-                terminal.err().println("trimtab: the server is still at it");
+                terminal.err().println("trimtab: the server is still erasing");
             }
         }
     }

@@ -25,7 +25,7 @@ public final class DialCommands implements FeatureCommands {
     private static void dials(Declaration dials) {
         dials.describe("Shows a target's measurements with their age, beside their settings.");
         // Not required of the parser, which would ask for it before a verb.
-        var target = dials.optionalTarget("whose dials; required");
+        var target = dials.optionalTarget("the target; required");
         var path = dials.optionalArgument("PATH", "only those at and below this node", ConfigPath.ROOT);
         dials.prints(
                 _ -> {
