@@ -53,14 +53,19 @@ final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--import",
             paramLabel = "DIR",
-            description =
-                    "folder of modules that both versions import, with its subfolders; may be repeated")
+            description = "folder of modules that both versions import, with its subfolders; may be repeated")
     private List<Path> imports = List.of();
 
-    @Option(names = "--old-version", paramLabel = "VERSION", description = "version of OLD, if its folder is not named like a version")
+    @Option(
+            names = "--old-version",
+            paramLabel = "VERSION",
+            description = "version of OLD, if its folder is not named like a version")
     private @Nullable String oldVersion;
 
-    @Option(names = "--new-version", paramLabel = "VERSION", description = "version of NEW, if its folder is not named like a version")
+    @Option(
+            names = "--new-version",
+            paramLabel = "VERSION",
+            description = "version of NEW, if its folder is not named like a version")
     private @Nullable String newVersion;
 
     @Option(

@@ -83,7 +83,8 @@ public final class AccountCommands {
                 "add", "Adds an account. For a user, the server generates a password, which is printed only once.");
         var name = add.argument("NAME", "its name");
         var account = add.options(new AccountOptions());
-        var inherits = add.flag("--inherit-bindings", "gives the account the bindings that a recovery has restored for its name");
+        var inherits = add.flag(
+                "--inherit-bindings", "gives the account the bindings that a recovery has restored for its name");
         // A new user without a password has the same members.
         Supplier<NewServiceAccountDto> body = () -> new NewServiceAccountDto(name.get())
                 .withDescription(account.description())

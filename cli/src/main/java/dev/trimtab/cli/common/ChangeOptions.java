@@ -12,7 +12,10 @@ public final class ChangeOptions {
     /** For backends, where the server chooses. */
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
-    @Option(names = "--comment", paramLabel = "TEXT", description = "the reason for the change, kept in the history; up to 1,000 characters")
+    @Option(
+            names = "--comment",
+            paramLabel = "TEXT",
+            description = "the reason for the change, kept in the history; up to 1,000 characters")
     private String comment = "";
 
     @Option(names = "--dry-run", description = "validates and prints the difference; nothing is changed")

@@ -25,7 +25,9 @@ public final class ExitCode {
         meanings.put(" " + REFUSED, "the server refused the request, or you answered no");
         meanings.put(" " + USAGE, "the command line or an input file is wrong; nothing was changed");
         meanings.put(" " + NO_VERDICT, "no server answers, or the outcome is not known");
-        meanings.put(" " + DIFFERENT, "status found alarms, plan --exit-code found changes, or a device has different values after --wait");
+        meanings.put(
+                " " + DIFFERENT,
+                "status found alarms, plan --exit-code found changes, or a device has different values after --wait");
         return Collections.unmodifiableMap(meanings);
     }
 }

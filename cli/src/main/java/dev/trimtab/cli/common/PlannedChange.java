@@ -92,7 +92,8 @@ public final class PlannedChange {
     /** @param change makes what was planned, and gives the exit code */
     private int make(ApiClient api, ApiRequest request, ToIntFunction<ApiChangeDto> change) throws IOException {
         if (!output.forPeople() && !options.yes() && !options.dryRun()) {
-            throw new WrongInputException("with -o json or -o yaml, the command cannot ask for confirmation: give --yes or --dry-run");
+            throw new WrongInputException(
+                    "with -o json or -o yaml, the command cannot ask for confirmation: give --yes or --dry-run");
         }
         Answer dryRun = api.send(request.query("dry-run", "true"));
         JsonNode answer = dryRun.body();

@@ -41,8 +41,7 @@ public final class RowsOutput {
     @Option(
             names = "--limit",
             paramLabel = "COUNT",
-            description =
-                    "maximum number of rows, up to 10000; default: 1000 in a table, and all in other formats")
+            description = "maximum number of rows, up to 10000; default: 1000 in a table, and all in other formats")
     private @Nullable Integer limit;
 
     @Option(names = "--after", paramLabel = "TEXT", description = "only the rows after this one; for the next page")

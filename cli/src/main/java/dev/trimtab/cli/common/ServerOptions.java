@@ -36,10 +36,16 @@ public final class ServerOptions {
             description = "PEM file with the CA certificates that verify the server; login remembers it")
     private @Nullable Path authorities;
 
-    @Option(names = "--cert", paramLabel = "FILE", description = "PEM file with your client certificate, if the server requires it; login remembers it")
+    @Option(
+            names = "--cert",
+            paramLabel = "FILE",
+            description = "PEM file with your client certificate, if the server requires it; login remembers it")
     private @Nullable Path certificate;
 
-    @Option(names = "--key", paramLabel = "FILE", description = "PEM file with the client certificate's key, if the key is not in the --cert file")
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "PEM file with the client certificate's key, if the key is not in the --cert file")
     private @Nullable Path key;
 
     public ServerOptions(Terminal terminal) {

@@ -22,8 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code apply -f FILE...}. */
 @Command(
         name = "apply",
-        description =
-                "Applies files to one or more targets in one transaction. It shows the difference first.",
+        description = "Applies files to one or more targets in one transaction. It shows the difference first.",
         footer = {
             "",
             "A file contains JSON, or one or more YAML documents. Each document is an operation:",

@@ -64,7 +64,9 @@ public final class CallCommand {
             var action = Call.at(TargetsApi.CALL_ACTION, target.get(), path.get())
                     .body(TypedValues.of(given, model, TypedValues.Nulls.DROP));
             output.print(
-                    api, approval.addTo(action), answer -> answer.isEmpty() ? List.of("success") : Outline.lines(answer));
+                    api,
+                    approval.addTo(action),
+                    answer -> answer.isEmpty() ? List.of("success") : Outline.lines(answer));
             return ExitCode.OK;
         });
     }

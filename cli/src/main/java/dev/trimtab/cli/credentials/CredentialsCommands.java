@@ -31,8 +31,8 @@ public final class CredentialsCommands {
         ShowVerb.addTo(credentials, Names.CREDENTIALS, "set of credentials", "NAME");
         credentials.verb(new CredentialsSetCommand(credentials.terminal()));
 
-        Declaration remove =
-                credentials.verb("remove", "Removes stored credentials. Connections that use them can no longer log in.");
+        Declaration remove = credentials.verb(
+                "remove", "Removes stored credentials. Connections that use them can no longer log in.");
         var name = remove.argument("NAME", "the name of the credentials");
         remove.changes(_ -> Call.at(TargetsApi.DELETE_DATA, "system", path(name.get(), "")));
     }

@@ -71,7 +71,8 @@ public final class Grammar {
                         .getter(argument.getter())
                         .setter(argument.setter())
                         .build());
-        noun.usageMessage().description("Shows the details for " + argument.paramLabel() + ". You can leave out the word 'show'.");
+        noun.usageMessage()
+                .description("Shows the details for " + argument.paramLabel() + ". You can leave out the word 'show'.");
         return noun.name("show");
     }
 

@@ -63,7 +63,8 @@ public final class RolloutOption {
             throw new WrongInputException("--detach needs --rollout");
         }
         if (policy != null && options.isOfOneTransaction()) {
-            throw new WrongInputException("--rollout cannot be used with --wait, --undo-if-refused or --confirm-within");
+            throw new WrongInputException(
+                    "--rollout cannot be used with --wait, --undo-if-refused or --confirm-within");
         }
         return policy != null;
     }

@@ -25,7 +25,8 @@ public final class AuditCommand {
         var target = audit.optionalTarget("only events that name this target");
         var selector = audit.options(new SelectorOption());
         var user = audit.option("--by USER", "only what this user did");
-        var action = audit.option("--action ACTION", "only this action: sign-in, read, change, rollback, administer or call");
+        var action = audit.option(
+                "--action ACTION", "only this action: sign-in, read, change, rollback, administer or call");
         var outcome = audit.option("--outcome OUTCOME", "only this outcome: done, denied, failed or unknown");
         var text = audit.option("--text TEXT", "only events that contain this text, such as a path");
         var since = audit.option("--since TIME", "only events after this time, such as 2026-11-21T10:00:00Z");

@@ -42,7 +42,9 @@ public final class PendingCommands {
                 .sends(id -> Call.of(TransactionsApi.CANCEL_COMMIT, id), undo -> cancelled(ApiChangeDto.of(undo)));
 
         var extend = new Decision(pending.verb("extend", "Sets a new deadline."));
-        var seconds = extend.verb().requiredSeconds("--confirm-within TIME", "the time from now until the deadline, such as 90s, 10m or 2h");
+        var seconds = extend.verb()
+                .requiredSeconds(
+                        "--confirm-within TIME", "the time from now until the deadline, such as 90s, 10m or 2h");
         extend.sends(
                 id -> Call.of(TransactionsApi.EXTEND_COMMIT, id).query("confirm-within", seconds.get()),
                 commit ->

@@ -33,7 +33,8 @@ public final class TransactionsCommand {
         command.describe(
                 "Lists the transactions, newest first. With a number, it shows that transaction with all its edits.");
         var index = command.optionalArgument("N", "the transaction to show", "");
-        var timeline = command.flag("--timeline", "with N: shows how long each stage took, including delivery to the backends");
+        var timeline = command.flag(
+                "--timeline", "with N: shows how long each stage took, including delivery to the backends");
         var limit = command.option("--limit COUNT", "maximum number of rows; default: 20", 20);
         var before = command.option("--before N", "only those before this transaction");
         var target = command.optionalTarget("only those that changed this target");

@@ -33,8 +33,7 @@ import picocli.CommandLine.Parameters;
 /** {@code watch [--target T [PATH]]}. */
 @Command(
         name = "watch",
-        description =
-                "Streams changes, the answers of backends and the status of targets, until you press Ctrl-C.",
+        description = "Streams changes, the answers of backends and the status of targets, until you press Ctrl-C.",
         footer = {
             "",
             "Example: trimtab watch --target acme /site[site-id=berlin]",

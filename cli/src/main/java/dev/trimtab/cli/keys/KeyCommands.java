@@ -41,8 +41,8 @@ public final class KeyCommands {
 
     private static void rotate(Declaration rotate) {
         var key = rotate.argument("KEY", "data, signing or sealing");
-        var atOnce = rotate.flag(
-                "--at-once", "for the signing key: stops accepting the old key, which ends every session");
+        var atOnce =
+                rotate.flag("--at-once", "for the signing key: stops accepting the old key, which ends every session");
         var waits = rotate.flag("--wait", "for the data key: shows the progress until the old key is retired");
         OutputOptions output = rotate.output();
         rotate.runs(api -> {

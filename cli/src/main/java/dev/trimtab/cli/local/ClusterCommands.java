@@ -14,7 +14,8 @@ final class ClusterCommands {
 
     static Syntax cluster() {
         var cluster = new Syntax("cluster");
-        cluster.describe("Creates, changes and shows a cluster of three or five nodes.\nIt needs a node's settings, but no login; see docs/how-to/run-a-cluster.md.");
+        cluster.describe(
+                "Creates, changes and shows a cluster of three or five nodes.\nIt needs a node's settings, but no login; see docs/how-to/run-a-cluster.md.");
         cluster.spec().usageMessage().synopsisSubcommandLabel("COMMAND");
         issue(
                 verb(
@@ -22,7 +23,8 @@ final class ClusterCommands {
                         "issue",
                         "Writes a file for each node, with its address, certificate, private key and the data key.\nThe setting cluster-file names this file. For a new cluster, the command also creates the CA, and a data key if there is none. It overwrites nothing."));
 
-        Syntax newCa = verb(cluster, "new-ca", "Creates a CA to replace the cluster's current CA. It overwrites nothing.");
+        Syntax newCa =
+                verb(cluster, "new-ca", "Creates a CA to replace the cluster's current CA. It overwrites nothing.");
         var file = newCa.argument("FILE", "the file to write the CA's certificate and key to");
         newCa.executes(() -> Program.SERVER.run(List.of("cluster", "new-ca", "", "", file.get())));
 
@@ -42,9 +44,15 @@ final class ClusterCommands {
                 "Shows the members, and how many of them may fail. It also works without a leader, but the exit code is then 1.");
         send(status, 0, () -> format(status));
         Syntax remove = verb(cluster, "remove", "Removes a member, unless the others would have no majority.");
-        send(remove, 0, () -> remove.argument("MEMBER", "the member's name, with or without the suffix, or its address"));
+        send(
+                remove,
+                0,
+                () -> remove.argument("MEMBER", "the member's name, with or without the suffix, or its address"));
         Syntax transfer = verb(cluster, "transfer-leader", "Makes another member the leader.");
-        send(transfer, 0, () -> transfer.optionalArgument("MEMBER", "the new leader; default: any member that is ready", ""));
+        send(
+                transfer,
+                0,
+                () -> transfer.optionalArgument("MEMBER", "the new leader; default: any member that is ready", ""));
         Syntax recover = verb(
                 cluster,
                 "recover",
@@ -62,12 +70,14 @@ final class ClusterCommands {
 
     private static void issue(Syntax issue) {
         var settings = issue.options(new SettingsOption());
-        var nodes = issue.arguments("HOST[:PORT]", "1..*", "the address of each node, as the other nodes reach it", String.class);
+        var nodes = issue.arguments(
+                "HOST[:PORT]", "1..*", "the address of each node, as the other nodes reach it", String.class);
         var ca = issue.option("--ca FILE", "the CA's certificate and key; default: cluster-ca.pem", "cluster-ca.pem");
         var trusted = issue.option("--trust FILE", "a second CA that the nodes trust while you replace the CA");
         var folder = issue.option("--into FOLDER", "the folder to write the files to; default: the current folder");
         var days = issue.option("--days DAYS", "how long the certificates are valid, 1 to 3650; default: 730", 730);
-        var hasNewKey = issue.flag("--new-key", "adds a new data key to the files, ahead of the keys in the current key file");
+        var hasNewKey =
+                issue.flag("--new-key", "adds a new data key to the files, ahead of the keys in the current key file");
         issue.executes(() -> {
             var first = Stream.of(
                     "cluster",
@@ -114,7 +124,8 @@ final class ClusterCommands {
     }
 
     private static Supplier<String> confirmation(Syntax recover) {
-        var isConfirmed = recover.requiredFlag("--others-are-lost", "confirms that the other members will never return");
+        var isConfirmed =
+                recover.requiredFlag("--others-are-lost", "confirms that the other members will never return");
         return () -> {
             if (!isConfirmed.get()) {
                 throw new WrongInputException("recover needs --others-are-lost");

@@ -27,9 +27,7 @@ public final class LocalCommands {
                         7,
                         "plugin-host",
                         _ -> ForwardingCommand.of(
-                                "plugin-host",
-                                "Runs a model's plugin in a separate process.",
-                                Program.PLUGIN_HOST)));
+                                "plugin-host", "Runs a model's plugin in a separate process.", Program.PLUGIN_HOST)));
     }
 
     private static Syntax up() {
@@ -46,7 +44,8 @@ public final class LocalCommands {
 
     private static Syntax restore(Terminal terminal) {
         var restore = new Syntax("restore");
-        restore.describe("Unpacks a backup into the empty data folder of a stopped server.\nThe settings must name the data folder, and the key file of the server that made the backup.");
+        restore.describe(
+                "Unpacks a backup into the empty data folder of a stopped server.\nThe settings must name the data folder, and the key file of the server that made the backup.");
         var settings = restore.options(new SettingsOption());
         var backup = restore.argument("FILE", "the backup");
         var way = restore.oneOf(

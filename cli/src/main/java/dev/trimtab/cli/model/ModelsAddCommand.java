@@ -111,7 +111,10 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "refuses a model with faults; the default with files")
     private boolean strict;
 
-    @Option(names = "--jar", paramLabel = "NAME", description = "the model's plugin: a jar in the server's plugin folder")
+    @Option(
+            names = "--jar",
+            paramLabel = "NAME",
+            description = "the model's plugin: a jar in the server's plugin folder")
     private @Nullable String jar;
 
     @Option(

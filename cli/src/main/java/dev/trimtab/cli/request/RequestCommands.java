@@ -93,8 +93,7 @@ public final class RequestCommands {
     }
 
     private static void finish(Declaration noun, Endpoint<?, ?> committing, Endpoint<?, ?> withdrawing) {
-        Declaration commit =
-                noun.verb("commit", "Commits your approved change, or a proposal that you review.");
+        Declaration commit = noun.verb("commit", "Commits your approved change, or a proposal that you review.");
         var approved = id(commit);
         commit.changes(_ -> Call.of(committing, approved.get()));
 

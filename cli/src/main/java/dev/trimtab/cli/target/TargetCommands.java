@@ -37,7 +37,8 @@ public final class TargetCommands {
         var selector = targets.options(new SelectorOption());
         var search = targets.option("--search TEXT", "only targets whose name contains this text");
         var sync = targets.option("--sync STATES", "only those in one of these states, such as drifted,unreachable");
-        var limit = targets.optionOf("--limit COUNT", "maximum number of rows, up to 1000; default: all", Integer.class);
+        var limit =
+                targets.optionOf("--limit COUNT", "maximum number of rows, up to 1000; default: all", Integer.class);
         var after = targets.option("--after TEXT", "only those after this name; for the next page");
         targets.printsJson(
                 api -> {
@@ -87,7 +88,8 @@ public final class TargetCommands {
     }
 
     public static void accounting(Declaration accounting) {
-        accounting.describe("Shows the configured values that a target's adapter does not send or sends differently, and why.");
+        accounting.describe(
+                "Shows the configured values that a target's adapter does not send or sends differently, and why.");
         var target = accounting.argument("TARGET", "the target's name");
         var path = accounting.optionalArgument("PATH", "only what concerns this node", "/");
         var all = accounting.flag("--all", "also lists labels, and disabled or unused nodes; a PATH implies this");
@@ -111,7 +113,8 @@ public final class TargetCommands {
     }
 
     public static void drift(Declaration drift) {
-        drift.describe("Shows where a target's backend differs from the configuration. It can also correct or adopt this drift.");
+        drift.describe(
+                "Shows where a target's backend differs from the configuration. It can also correct or adopt this drift.");
         var target = drift.optionalArgument("TARGET", "the target's name", "");
         var selector = drift.options(new SelectorOption());
         var way = drift.oneOf(
@@ -121,7 +124,8 @@ public final class TargetCommands {
                 "changes the configuration to match the backend");
         var dryRun = drift.flag("--dry-run", "with --adopt: only shows what would change");
         var frees = drift.flag(
-                "--free-values", "with --correct: lets pools allocate the values again that were found on the backend after a restore");
+                "--free-values",
+                "with --correct: lets pools allocate the values again that were found on the backend after a restore");
         var approval = drift.options(new ApprovalOption());
         drift.reword("--request-approval", "requests an approval if --adopt needs a second person; see 'approvals'");
 
@@ -202,8 +206,8 @@ public final class TargetCommands {
         migrate.describe(
                 "Migrates targets to another version of their model, in one transaction. --dry-run lists every value that would be lost, added or changed.");
         var version = migrate.requiredOption("--to VERSION", "the version to migrate to");
-        var model =
-                migrate.option("--all MODEL", "all targets of this model that have a different version; only with --dry-run");
+        var model = migrate.option(
+                "--all MODEL", "all targets of this model that have a different version; only with --dry-run");
         var targets = migrate.arguments("TARGET", "0..*", "the targets to migrate", String.class);
         var selector = migrate.options(new SelectorOption());
         migrate.changesWithoutAsking(api -> {

@@ -44,7 +44,8 @@ final class TargetsAddCommand {
                 "--column HEADING=FIELD",
                 "what a column means, such as 'OOB IP=address', Serial=label:serial or Rack=ignore");
         var sheet = add.optionOf("--sheet TEXT", "the sheet of a workbook", String.class);
-        var mapsNames = add.flag("--map-names", "converts names to valid target names: lower case, with hyphens for other characters");
+        var mapsNames = add.flag(
+                "--map-names", "converts names to valid target names: lower case, with hyphens for other characters");
         var skips = add.flag("--skip-without-address", "leaves out rows whose address is empty");
         var updates = add.flag("--update", "updates existing targets with the values in the file");
         var options = add.options(new ChangeOptions());

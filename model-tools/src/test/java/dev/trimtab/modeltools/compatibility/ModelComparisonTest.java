@@ -356,7 +356,9 @@ class ModelComparisonTest {
         assertThat(lines(one, module("m", "urn:n", "m", "")))
                 .containsExactly("BREAKING module m: namespace: 'urn:m' became 'urn:n'");
         assertThat(lines(one, module("n", "urn:m", "m", "")))
-                .containsExactly("BREAKING module m: module: the module is gone", "NON_BREAKING module n: module: the module is new");
+                .containsExactly(
+                        "BREAKING module m: module: the module is gone",
+                        "NON_BREAKING module n: module: the module is new");
     }
 
     @Test

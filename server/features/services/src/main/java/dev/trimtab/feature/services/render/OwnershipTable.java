@@ -39,7 +39,9 @@ public final class OwnershipTable {
                 ImmutableMap.of(Owner.SERVICE, Owner.SHARED, Owner.ADOPTED, Owner.SHARED)),
         ADOPTER_LEAVES("the adopting instance releases the value", ImmutableMap.of(Owner.ADOPTED, Owner.SERVICE)),
         GIVE_BACK("`adopt` is unset, or the adoption is undone", ImmutableMap.of(Owner.ADOPTED, Owner.SHARED)),
-        CLAIM("the first instance claims the value", ImmutableMap.of(Owner.NOBODY, Owner.SERVICE, Owner.PERSON, Owner.SHARED)),
+        CLAIM(
+                "the first instance claims the value",
+                ImmutableMap.of(Owner.NOBODY, Owner.SERVICE, Owner.PERSON, Owner.SHARED)),
         ADOPT("an instance with `adopt` claims the value", ImmutableMap.of(Owner.SHARED, Owner.ADOPTED)),
         KEEP(
                 "a person sets the leaf in the transaction that releases it",
@@ -105,7 +107,11 @@ public final class OwnershipTable {
     public enum ValueEvent {
         AGREE("the value already matches the service", Outcome.STAYS, Outcome.STAYS, Outcome.STAYS),
         CHANGE("the service needs a different value", Outcome.WRITTEN, Outcome.REFUSED, Outcome.DEFERRED),
-        EDIT("a person changes or deletes the value", Outcome.NEEDS_OVERRIDE, Outcome.NEEDS_OVERRIDE, Outcome.NEEDS_OVERRIDE),
+        EDIT(
+                "a person changes or deletes the value",
+                Outcome.NEEDS_OVERRIDE,
+                Outcome.NEEDS_OVERRIDE,
+                Outcome.NEEDS_OVERRIDE),
         WITHDRAW("a person gives up their share", Outcome.WRITTEN, Outcome.WRITTEN, Outcome.WRITTEN),
         RESTORE("the override ends", null, null, Outcome.WRITTEN),
         RECOVER("a recovery finds a conflicting value that a person has set", Outcome.DEFERRED, Outcome.DEFERRED, null),

@@ -34,14 +34,17 @@ final class InstanceCommands {
                         "Lets an instance take over matching values that people have set. Deleting the instance then deletes these values."),
                 leaves -> leaves.put("adopt", true));
         control(
-                services.verb("suspend", "Removes the values that an instance has written. The instance stays, and keeps its allocations."),
+                services.verb(
+                        "suspend",
+                        "Removes the values that an instance has written. The instance stays, and keeps its allocations."),
                 leaves -> leaves.put("mode", "suspended"));
         // "active" would be a person's value.
         control(
                 services.verb("resume", "Makes a suspended or detached instance active again."),
                 leaves -> leaves.putNull("mode"));
         control(
-                services.verb("detach", "Hands the values of an instance over to people. The service stops managing them."),
+                services.verb(
+                        "detach", "Hands the values of an instance over to people. The service stops managing them."),
                 leaves -> leaves.put("mode", "detached"));
     }
 

@@ -53,9 +53,10 @@ public final class ServiceCommands implements FeatureCommands {
                 services.verb(
                         "remove",
                         "Removes a service that has no instances. Its model, and the targets and bindings of its offers, stay."));
-        redeploy(services.verb(
-                "redeploy",
-                "Renders a service's instances again, and writes the values that differ. Use it if a Trimtab upgrade has changed the output. --dry-run shows the differences."));
+        redeploy(
+                services.verb(
+                        "redeploy",
+                        "Renders a service's instances again, and writes the values that differ. Use it if a Trimtab upgrade has changed the output. --dry-run shows the differences."));
         services.verb(new ServicesOfferCommand(services.terminal()));
         InstanceCommands.addTo(services);
         services.verb(test());
@@ -100,10 +101,13 @@ public final class ServiceCommands implements FeatureCommands {
         var test = new Syntax("test");
         test.describe("Runs a service's template against the files in its folder tests; needs no server.\n"
                 + "The exit code is 1 if a test fails, and 2 if a file is wrong.");
-        var folder = test.argument("FOLDER", "the service's folder, with the YANG files, template.yaml and tests/*.yaml");
+        var folder =
+                test.argument("FOLDER", "the service's folder, with the YANG files, template.yaml and tests/*.yaml");
         var others = test.repeatedOption(
-                "--with FOLDER", "the folder of another model (YANG files and model.json) or service that the tests need");
-        var prints = test.flag("--print", "prints each test's actual output in the format of 'expect', and compares nothing");
+                "--with FOLDER",
+                "the folder of another model (YANG files and model.json) or service that the tests need");
+        var prints = test.flag(
+                "--print", "prints each test's actual output in the format of 'expect', and compares nothing");
         test.executes(() -> {
             var arguments =
                     Stream.concat(Stream.of(prints.get() ? "print" : "compare", folder.get()), others.get().stream());

@@ -51,7 +51,8 @@ final class ServicesAddCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FOLDER",
             arity = "1..*",
-            description = "the service's folder, whose name is the service's name; several are added in one transaction")
+            description =
+                    "the service's folder, whose name is the service's name; several are added in one transaction")
     private List<Path> folders = List.of();
 
     @Option(

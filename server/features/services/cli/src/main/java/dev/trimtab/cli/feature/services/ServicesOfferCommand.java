@@ -50,7 +50,8 @@ final class ServicesOfferCommand implements Callable<Integer> {
     @Option(
             names = "--group",
             paramLabel = "GROUP",
-            description = "a group that may change the instances; default without --user and --group: the enterprise's administrators and operators")
+            description =
+                    "a group that may change the instances; default without --user and --group: the enterprise's administrators and operators")
     private List<String> groups = List.of();
 
     @Mixin
