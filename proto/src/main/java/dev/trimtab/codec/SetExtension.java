@@ -20,6 +20,7 @@ import dev.trimtab.proto.v1.Reminder;
 import dev.trimtab.proto.v1.RevisionOptions;
 import dev.trimtab.proto.v1.SetOptions;
 import dev.trimtab.proto.v1.SetOutcome;
+import dev.trimtab.proto.v1.StateOnly;
 import dev.trimtab.proto.v1.TargetRevision;
 import dev.trimtab.proto.v1.Transaction;
 import java.util.List;
@@ -190,6 +191,15 @@ public final class SetExtension {
     /** As {@link #reminder}, among the extensions of a GetResponse or a SubscribeResponse. */
     public static Optional<TargetRevision> revision(List<Extension> extensions) {
         return find(ExtensionNumber.EXTENSION_NUMBER_REVISION_VALUE, extensions, TargetRevision.parser());
+    }
+
+    public static Extension of(StateOnly message) {
+        return extension(ExtensionNumber.EXTENSION_NUMBER_STATE_ONLY_VALUE, message);
+    }
+
+    /** As {@link #reminder}, among the extensions of a SubscribeRequest. */
+    public static Optional<StateOnly> stateOnly(List<Extension> extensions) {
+        return find(ExtensionNumber.EXTENSION_NUMBER_STATE_ONLY_VALUE, extensions, StateOnly.parser());
     }
 
     private static Extension extension(int number, MessageLite message) {

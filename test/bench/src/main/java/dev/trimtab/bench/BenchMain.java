@@ -95,8 +95,8 @@ public final class BenchMain {
             new SimBench(folder).run(show);
         }
         if (isAsked(names, "open5gs.")) {
- new Open5gsBench(folder).run(show);
-}
+            new Open5gsBench(folder).run(show);
+        }
         if (isAsked(names, "store.")) {
             new StoreBench(folder).run(name -> isAsked(names, name), show);
         }

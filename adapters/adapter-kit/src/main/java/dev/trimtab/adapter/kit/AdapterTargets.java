@@ -80,10 +80,11 @@ final class AdapterTargets {
      * @param top the root or a top-level node
      * @param before an earlier answer, to save work
      */
-    Optional<TargetParts> parts(TargetId id, Path top, @Nullable TargetParts before) {
+    Optional<TargetParts> parts(TargetId id, Path top, boolean isStateOnly, @Nullable TargetParts before) {
         TargetParts base = before == null ? TargetParts.empty(served) : before;
         return find(id).map(target -> backend.stateParts(id)
-                        .map(state -> base.next(top, target.tree().root().orElse(null), state)))
+                        .map(state -> base.next(
+                                top, isStateOnly ? null : target.tree().root().orElse(null), state)))
                 .orElseGet(() -> Optional.ofNullable(before).map(_ -> TargetParts.empty(served)));
     }
 

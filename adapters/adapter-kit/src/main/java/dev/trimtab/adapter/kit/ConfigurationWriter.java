@@ -1,11 +1,5 @@
 package dev.trimtab.adapter.kit;
 
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.PathArgument;
-import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
-import org.opendaylight.yangtools.yang.data.api.schema.SystemMapNode;
-import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -29,10 +23,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeIdentifierWithPredicates;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.PathArgument;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.api.schema.SystemMapNode;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /**
  * Makes JSON of the configurations of one target, one after the other, and of each only what changed: an entry of an outermost list, or of a
@@ -52,7 +52,11 @@ final class ConfigurationWriter {
      * @param entries of a list, in the order of its JSON
      * @param inner the long lists in these entries, by the names of the entry and of the list
      */
-    private record Written(NormalizedNode node, JsonNode json, List<NormalizedNode> entries, Map<PathArgument, Map<PathArgument, Written>> inner) {}
+    private record Written(
+            NormalizedNode node,
+            JsonNode json,
+            List<NormalizedNode> entries,
+            Map<PathArgument, Map<PathArgument, Written>> inner) {}
 
     ConfigurationWriter(ServedModel served) {
         this.served = served;
@@ -99,7 +103,9 @@ final class ConfigurationWriter {
                 ? list(match.instance(), list, before, existence)
                 : new Written(
                         match.node(),
-                        schema.kind() == Kind.CONTAINER ? members(schema, root, existence) : value(match, existence), List.of(), Map.of());
+                        schema.kind() == Kind.CONTAINER ? members(schema, root, existence) : value(match, existence),
+                        List.of(),
+                        Map.of());
         written.put(schema, now);
         return now.json;
     }
@@ -133,19 +139,31 @@ final class ConfigurationWriter {
     }
 
     /** Writes an entry with only the first entry of each long list, which keeps the order of members, and then puts those lists in. */
-    private JsonNode entry(Instance at, MapEntryNode entry, Map<PathArgument, Map<PathArgument, Written>> inner, Existence existence) {
+    private JsonNode entry(
+            Instance at, MapEntryNode entry, Map<PathArgument, Map<PathArgument, Written>> inner, Existence existence) {
         Map<PathArgument, Written> before = Objects.requireNonNullElse(inner.remove(entry.name()), Map.of());
-        List<MapNode> lists = longLists(entry).filter(list -> schema(at, list) != null).toList();
+        List<MapNode> lists =
+                longLists(entry).filter(list -> schema(at, list) != null).toList();
         if (lists.isEmpty()) {
             return value(new Match(at, entry), existence);
         }
         var stub = ImmutableNodes.builderFactory().newMapEntryBuilder(entry);
-        lists.forEach(list -> stub.withChild(ImmutableNodes.newSystemMapBuilder().withNodeIdentifier(list.name()).withChild(list.body().iterator().next()).build()));
+        lists.forEach(list -> stub.withChild(ImmutableNodes.newSystemMapBuilder()
+                .withNodeIdentifier(list.name())
+                .withChild(list.body().iterator().next())
+                .build()));
         var json = (ObjectNode) value(new Match(at, stub.build()), existence);
         for (MapNode list : lists) {
             SchemaNode schema = Objects.requireNonNull(schema(at, list));
-            var instance = new Instance(at.path().child(PathResolver.pathName(schema)), schema, at.id().node(list.name()));
-            Written now = list(instance, list, served.validator().defaultsDependOnOthers(schema) ? null : before.get(list.name()), existence);
+            var instance = new Instance(
+                    at.path().child(PathResolver.pathName(schema)),
+                    schema,
+                    at.id().node(list.name()));
+            Written now = list(
+                    instance,
+                    list,
+                    served.validator().defaultsDependOnOthers(schema) ? null : before.get(list.name()),
+                    existence);
             inner.computeIfAbsent(entry.name(), _ -> new HashMap<>()).put(list.name(), now);
             json.set(schema.module().equals(at.schema().module()) ? schema.name() : schema.qualifiedName(), now.json);
         }
@@ -157,7 +175,9 @@ final class ConfigurationWriter {
         return entry.body().stream()
                 .filter(SystemMapNode.class::isInstance)
                 .map(MapNode.class::cast)
-                .filter(list -> list.size() >= LONG || list.body().stream().anyMatch(inner -> longLists(inner).findAny().isPresent()));
+                .filter(list -> list.size() >= LONG
+                        || list.body().stream()
+                                .anyMatch(inner -> longLists(inner).findAny().isPresent()));
     }
 
     /** Null for a list of the server's own, such as that of annotations. */

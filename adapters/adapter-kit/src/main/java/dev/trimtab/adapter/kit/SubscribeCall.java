@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.codec.SetExtension;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.Notification;
@@ -50,7 +51,9 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
                         .asException();
             }
             isBegun = true;
-            begin(request.getSubscribe());
+            begin(
+                    request.getSubscribe(),
+                    SetExtension.stateOnly(request.getExtensionList()).isPresent());
         } catch (RuntimeException e) {
             fail(e);
         }
@@ -69,9 +72,9 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
         news.release();
     }
 
-    private void begin(SubscriptionList list) {
+    private void begin(SubscriptionList list, boolean isStateOnly) {
         TargetId target = AdapterTargets.id(list.getPrefix().getTarget());
-        var leaves = new SubscribedLeaves(list, subscriptionsMax);
+        var leaves = new SubscribedLeaves(list, isStateOnly, subscriptionsMax);
         Thread.ofVirtual().name("subscribe-" + target).start(() -> {
             Runnable unfollow = targets.follow(changed -> {
                 if (changed.equals(target)) {

@@ -38,6 +38,7 @@ final class SubscribedLeaves {
     private final GnmiPrefix prefix;
     private final List<Path> patterns;
     private final boolean strict;
+    private final boolean isStateOnly;
     private Map<Path, Leaf> told = Map.of();
     /** In the place of {@link #told}, for a subscription that parts can cover. */
     private @Nullable TargetParts toldParts;
@@ -51,7 +52,8 @@ final class SubscribedLeaves {
     private record Leaf(String value, int depth) {}
 
     /** @throws dev.trimtab.engine.failure.FailureException for what an adapter does not offer */
-    SubscribedLeaves(SubscriptionList list, int subscriptionsMax) {
+    SubscribedLeaves(SubscriptionList list, boolean isStateOnly, int subscriptionsMax) {
+        this.isStateOnly = isStateOnly;
         if (list.getSubscriptionCount() > subscriptionsMax) {
             throw new Failure.Throttled("at most " + subscriptionsMax + " subscriptions are taken", Duration.ZERO)
                     .asException();
@@ -76,7 +78,8 @@ final class SubscribedLeaves {
         var notifications = new Notifications(time);
         boolean mayUseParts = patterns.size() == 1 && TargetParts.canCover(patterns.getFirst()) && told.isEmpty();
         TargetParts parts = mayUseParts
-                ? targets.parts(target, patterns.getFirst(), toldParts).orElse(null)
+                ? targets.parts(target, patterns.getFirst(), isStateOnly, toldParts)
+                        .orElse(null)
                 : null;
         if (parts == null) {
             Map<Path, Leaf> now = leaves(targets.view(target));
@@ -134,7 +137,11 @@ final class SubscribedLeaves {
         Map<Path, Leaf> leaves = new LinkedHashMap<>();
         for (Path pattern : patterns) {
             int depth = pattern.elements().size();
-            collect(target.matches(pattern, Content.CONFIG), (path, value) -> leaves.put(path, new Leaf(value, depth)));
+            if (!isStateOnly) {
+                collect(
+                        target.matches(pattern, Content.CONFIG),
+                        (path, value) -> leaves.put(path, new Leaf(value, depth)));
+            }
             collect(target.matches(pattern, Content.STATE), (path, value) -> leaves.put(path, new Leaf(value, depth)));
         }
         return leaves;

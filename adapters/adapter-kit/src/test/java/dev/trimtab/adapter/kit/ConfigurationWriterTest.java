@@ -1,29 +1,29 @@
 package dev.trimtab.adapter.kit;
 
-import dev.trimtab.codec.GnmiPaths;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.IdentityHashMap;
-import java.util.stream.IntStream;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import dev.trimtab.model.Path;
-import java.util.Set;
-import dev.trimtab.proto.gnmi.SetRequest;
-import dev.trimtab.proto.gnmi.TypedValue;
-import dev.trimtab.proto.gnmi.Update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.codec.GnmiPaths;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.YangSource;
+import dev.trimtab.proto.gnmi.SetRequest;
+import dev.trimtab.proto.gnmi.TypedValue;
+import dev.trimtab.proto.gnmi.Update;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 class ConfigurationWriterTest {
@@ -69,16 +69,26 @@ class ConfigurationWriterTest {
     void entryOfALongInnerListKeepsItsJson() {
         var writer = new ConfigurationWriter(served);
         var tree = new TargetTree(new TargetId("edge"), served);
-        String ports = IntStream.range(0, 100).mapToObj(number -> "{\"number\": " + number + "}").collect(Collectors.joining(","));
-        tree.candidate("{\"sites:own\": [{\"name\": \"a\", \"rack\": [{\"name\": \"r\", \"room\": \"x\", \"port\": [" + ports + "]}]}]}").commit();
+        String ports = IntStream.range(0, 100)
+                .mapToObj(number -> "{\"number\": " + number + "}")
+                .collect(Collectors.joining(","));
+        tree.candidate("{\"sites:own\": [{\"name\": \"a\", \"rack\": [{\"name\": \"r\", \"room\": \"x\", \"port\": ["
+                        + ports + "]}]}]}")
+                .commit();
         JsonNode first = writer.write(tree.root().orElseThrow()).json().at("/sites:own/0/rack/0");
 
-        var speed = Update.newBuilder().setPath(GnmiPaths.encode(Path.parse("/own[name=a]/rack[name=r]/port[number=7]/speed"))).setVal(TypedValue.newBuilder().setUintVal(40));
-        NormalizedNode changed = tree.candidate(SetRequest.newBuilder().addUpdate(speed).build()).root();
+        var speed = Update.newBuilder()
+                .setPath(GnmiPaths.encode(Path.parse("/own[name=a]/rack[name=r]/port[number=7]/speed")))
+                .setVal(TypedValue.newBuilder().setUintVal(40));
+        NormalizedNode changed =
+                tree.candidate(SetRequest.newBuilder().addUpdate(speed).build()).root();
         JsonNode second = writer.write(changed).json().at("/sites:own/0/rack/0");
 
         assertThat(second.fieldNames()).toIterable().containsExactly("name", "port", "room");
-        assertThat(second.findValuesAsText("speed")).hasSize(100).containsOnlyOnce("40").containsOnly("10", "40");
+        assertThat(second.findValuesAsText("speed"))
+                .hasSize(100)
+                .containsOnlyOnce("40")
+                .containsOnly("10", "40");
         Set<JsonNode> same = Collections.newSetFromMap(new IdentityHashMap<>());
         first.path("port").forEach(same::add);
         assertThat(second.path("port").valueStream().filter(same::contains)).hasSize(99);

@@ -2,6 +2,10 @@ package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.EntryTranslation;
+import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.adapter.kit.objects.Wanted;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,10 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.net.URI;
-import dev.trimtab.adapter.kit.objects.UntranslatableException;
-import dev.trimtab.adapter.kit.objects.Wanted;
-import dev.trimtab.adapter.kit.objects.WantedObject;
+
 /**
  * Makes the subscriber of one SIM card. A card that has lost its service for a time keeps its document, and is suspended there.
  *
@@ -48,31 +49,48 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
         } else if (services.isEmpty()) {
             card.notNeeded("No device in a group of a slice has this SIM card.");
         } else if (!card.container(KEYS).has("k")) {
-            card.notSent("Open5GS needs the keys of a SIM card. If its database has them, an import takes them from there.");
+            card.notSent(
+                    "Open5GS needs the keys of a SIM card. If its database has them, an import takes them from there.");
         } else {
-            for (URI database : services.stream().map(Service::database).distinct().toList()) {
+            for (URI database :
+                    services.stream().map(Service::database).distinct().toList()) {
                 add(card, database, wanted);
             }
         }
     }
 
     private void add(ConfigNode card, URI database, Wanted wanted) throws UntranslatableException {
-        List<Service> all = services.stream().filter(service -> service.database().equals(database)).toList();
+        List<Service> all = services.stream()
+                .filter(service -> service.database().equals(database))
+                .toList();
         List<Service> enabled = all.stream().filter(Service::isEnabled).toList();
-        List<Session> sessions = (enabled.isEmpty() ? all : enabled).stream().map(Service::session).distinct().toList();
+        List<Session> sessions = (enabled.isEmpty() ? all : enabled)
+                .stream().map(Service::session).distinct().toList();
         Optional<String> problem = problem(sessions);
         if (problem.isPresent()) {
-            wanted.refuse(database, new UntranslatableException(card.path(), "the groups of its device give it " + problem.get()));
+            wanted.refuse(
+                    database,
+                    new UntranslatableException(card.path(), "the groups of its device give it " + problem.get()));
             return;
         }
         if (sessions.size() > 1) {
             markAmbiguous(card, sessions, all.stream().anyMatch(Service::is4g));
         }
         ConfigNode keys = card.container(KEYS);
-        long firstSqn = keys.optionalText("first-sqn").filter(text -> !text.equals(Secrets.MASK)).map(text -> Long.parseLong(text, 16)).orElse(FIRST_SQN);
-        var secrets = new Secrets(hex(keys, "k", ""), hex(keys, "opc", ""), hex(keys, "op", ""), card.optionalText(MSISDN).orElse(""), firstSqn);
-        Subscriber subscriber = Subscriber.of(secrets, hex(keys, "amf", DEFAULT_AMF), !isActive(card) || enabled.isEmpty(), sessions);
-        wanted.add(new WantedObject(Subscriber.key(database, card.text("imsi")), database, card.path(), subscriber.body()));
+        long firstSqn = keys.optionalText("first-sqn")
+                .filter(text -> !text.equals(Secrets.MASK))
+                .map(text -> Long.parseLong(text, 16))
+                .orElse(FIRST_SQN);
+        var secrets = new Secrets(
+                hex(keys, "k", ""),
+                hex(keys, "opc", ""),
+                hex(keys, "op", ""),
+                card.optionalText(MSISDN).orElse(""),
+                firstSqn);
+        Subscriber subscriber =
+                Subscriber.of(secrets, hex(keys, "amf", DEFAULT_AMF), !isActive(card) || enabled.isEmpty(), sessions);
+        wanted.add(new WantedObject(
+                Subscriber.key(database, card.text("imsi")), database, card.path(), subscriber.body()));
     }
 
     private static String hex(ConfigNode keys, String leaf, String otherwise) {
@@ -88,7 +106,8 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
                 return Optional.of("the DNN " + session.dnn() + " twice in one slice");
             }
             if (networks.size() > SESSIONS_MAX || slices.size() > SLICES_MAX) {
-                return Optional.of("more than %d slices, or more than %d DNNs in one".formatted(SLICES_MAX, SESSIONS_MAX));
+                return Optional.of(
+                        "more than %d slices, or more than %d DNNs in one".formatted(SLICES_MAX, SESSIONS_MAX));
             }
         }
         return Optional.empty();
@@ -99,9 +118,17 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
         for (Session one : sessions) {
             for (Session other : sessions) {
                 if (one.slice() != other.slice() && is4g) {
-                    card.differs("imsi", "the first slice of its document", "In 4G, Open5GS serves only one slice of a subscriber.");
-                } else if (one.slice() == other.slice() && other.dnn().startsWith(one.dnn()) && !quality(one).equals(quality(other))) {
-                    card.differs("imsi", "possibly the QoS of the shorter DNN", "Open5GS can mix up two DNNs of a slice if one begins with the other.");
+                    card.differs(
+                            "imsi",
+                            "the first slice of its document",
+                            "In 4G, Open5GS serves only one slice of a subscriber.");
+                } else if (one.slice() == other.slice()
+                        && other.dnn().startsWith(one.dnn())
+                        && !quality(one).equals(quality(other))) {
+                    card.differs(
+                            "imsi",
+                            "possibly the QoS of the shorter DNN",
+                            "Open5GS can mix up two DNNs of a slice if one begins with the other.");
                 }
             }
         }

@@ -1,22 +1,23 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
-import org.bson.BsonDocument;
-import org.bson.BsonValue;
-import dev.trimtab.adapter.kit.objects.ConfigNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Violation;
+import java.net.URI;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
-import dev.trimtab.model.Path;
 import java.util.Set;
 import java.util.TreeMap;
-import java.net.URI;
-import dev.trimtab.model.Violation;
-import dev.trimtab.adapter.kit.objects.WantedObject;
+import org.bson.BsonDocument;
+import org.bson.BsonValue;
+import org.jspecify.annotations.Nullable;
+
 /** Adds the subscribers of databases to a copy of a configuration, each at the site that its IMSI fits. Used once. */
 final class ConfigurationImport {
     private static final int LISTED_MAX = 1000;
@@ -45,8 +46,13 @@ final class ConfigurationImport {
             Core core = Core.find(entries.get(i)).orElse(null);
             if (core != null) {
                 var json = (ObjectNode) configuration.path(Core.SITES).get(i);
-                var site = new SiteImport(json, new GroupImport(configuration, json, core, Service.byGroup(root, entries.get(i), core, (_, _) -> {})));
-                core.addresses().forEach(address -> sites.computeIfAbsent(address, _ -> new ArrayList<>()).add(site));
+                var site = new SiteImport(
+                        json,
+                        new GroupImport(
+                                configuration, json, core, Service.byGroup(root, entries.get(i), core, (_, _) -> {})));
+                core.addresses()
+                        .forEach(address -> sites.computeIfAbsent(address, _ -> new ArrayList<>())
+                                .add(site));
             }
         }
     }
@@ -63,8 +69,12 @@ final class ConfigurationImport {
                 return;
             }
             List<SiteImport> candidates = sites.getOrDefault(database, List.of());
-            Optional<SiteImport> site = candidates.stream().filter(one -> one.has(found.imsi())).findFirst()
-                    .or(() -> candidates.stream().filter(one -> one.fits(found.imsi())).findFirst());
+            Optional<SiteImport> site = candidates.stream()
+                    .filter(one -> one.has(found.imsi()))
+                    .findFirst()
+                    .or(() -> candidates.stream()
+                            .filter(one -> one.fits(found.imsi()))
+                            .findFirst());
             if (site.isEmpty()) {
                 count("subscribers whose IMSI fits the imsi-definition of no site");
                 return;
@@ -77,15 +87,22 @@ final class ConfigurationImport {
     }
 
     private void countUndescribed(BsonDocument document) {
-        List<BsonDocument> sessions = Fields.array(document, "slice").stream().flatMap(slice -> Fields.array(slice.asDocument(), "session").stream()).map(BsonValue::asDocument).toList();
-        if (sessions.stream().anyMatch(session -> !Fields.array(session, "pcc_rule").isEmpty())) {
+        List<BsonDocument> sessions = Fields.array(document, "slice").stream()
+                .flatMap(slice -> Fields.array(slice.asDocument(), "session").stream())
+                .map(BsonValue::asDocument)
+                .toList();
+        if (sessions.stream()
+                .anyMatch(session -> !Fields.array(session, "pcc_rule").isEmpty())) {
             count("imported subscribers whose PCC rules stay in the database only");
         }
-        if (sessions.stream().anyMatch(session -> !Fields.text(Fields.document(session, "ue"), "ipv6").isEmpty())) {
+        if (sessions.stream()
+                .anyMatch(session ->
+                        !Fields.text(Fields.document(session, "ue"), "ipv6").isEmpty())) {
             count("imported subscribers whose fixed IPv6 address stays in the database only");
         }
         if (Fields.number(document, "subscriber_status") != 0) {
-            count("imported subscribers whom subscriber_status bars in 4G only; their cards are active, so suspend them to bar 5G too");
+            count(
+                    "imported subscribers whom subscriber_status bars in 4G only; their cards are active, so suspend them to bar 5G too");
         }
     }
 

@@ -1,22 +1,23 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.adapter.kit.Access;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
-import java.util.HashMap;
+import dev.trimtab.model.TargetId;
 import java.io.IOException;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.Optional;
 import java.util.function.Supplier;
-import dev.trimtab.model.TargetId;
-import java.net.URI;
-import java.io.UncheckedIOException;
+
 /** The databases and metrics servers of one target. Thread-safe. */
 final class Connections implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,13 +36,16 @@ final class Connections implements AutoCloseable {
     }
 
     void configure(ConfigNode configuration) throws BackendException {
-        List<Core> now = configuration.entries(Core.SITES, "site-id").stream().flatMap(site -> Core.find(site).stream()).toList();
+        List<Core> now = configuration.entries(Core.SITES, "site-id").stream()
+                .flatMap(site -> Core.find(site).stream())
+                .toList();
         Map<String, String> named = new HashMap<>();
         for (Core core : now) {
             String login = JSON.valueToTree(core.login()).toString();
             for (URI address : core.addresses()) {
                 if (!login.equals(named.computeIfAbsent(address.toString(), _ -> login))) {
-                    throw new BackendRefusedException("the sites that use " + address + " need the same credentials, auth-database and tls");
+                    throw new BackendRefusedException(
+                            "the sites that use " + address + " need the same credentials, auth-database and tls");
                 }
             }
         }
@@ -62,7 +66,9 @@ final class Connections implements AutoCloseable {
     }
 
     private Core.Login login(URI address) throws BackendUnavailableException {
-        String login = logins.get(address.toString()).orElseThrow(() -> new BackendUnavailableException("the adapter connects to " + address + " after the commit"));
+        String login = logins.get(address.toString())
+                .orElseThrow(() ->
+                        new BackendUnavailableException("the adapter connects to " + address + " after the commit"));
         try {
             return JSON.readValue(login, Core.Login.class);
         } catch (JsonProcessingException e) {
@@ -72,7 +78,9 @@ final class Connections implements AutoCloseable {
 
     /** The cores of the sites that use a database. */
     List<Core> cores(URI database) {
-        return cores.stream().filter(core -> core.databases().containsValue(database)).toList();
+        return cores.stream()
+                .filter(core -> core.databases().containsValue(database))
+                .toList();
     }
 
     void requireHost(URI address) throws BackendRefusedException {

@@ -1,17 +1,18 @@
 package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.adapter.kit.objects.ObjectKind;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.SequencedMap;
 import java.util.TreeMap;
-import java.net.URI;
-import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The Open5GS of one site.
  *
@@ -25,14 +26,18 @@ record Core(SequencedMap<String, URI> databases, Login login, Map<String, URI> m
     static final String SITES = "onf-site:site";
     static final String SETTINGS = "trimtab-open5gs:open5gs";
 
-    private static final Pattern ENDPOINT = Pattern.compile("mongodb://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?/[\\w-]{1,63}/?");
+    private static final Pattern ENDPOINT =
+            Pattern.compile("mongodb://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?/[\\w-]{1,63}/?");
 
     /**
      * How to log in to a database. An empty text stands for a leaf that is not set.
      *
      * @param tls null to let the credentials decide
      */
-    record Login(String credentials, String authDatabase, @Nullable Boolean tls) {}
+    record Login(
+            String credentials,
+            String authDatabase,
+            @Nullable Boolean tls) {}
 
     static Core of(ConfigNode site) throws UntranslatableException {
         ConfigNode services = site.container("connectivity-service");
@@ -50,7 +55,10 @@ record Core(SequencedMap<String, URI> databases, Login login, Map<String, URI> m
                 metrics.put(function, settings.address(function));
             }
         }
-        var login = new Login(settings.optionalText("credentials").orElse(""), settings.optionalText("auth-database").orElse(""), settings.optionalText("tls").map(Boolean::valueOf).orElse(null));
+        var login = new Login(
+                settings.optionalText("credentials").orElse(""),
+                settings.optionalText("auth-database").orElse(""),
+                settings.optionalText("tls").map(Boolean::valueOf).orElse(null));
         return new Core(databases, login, metrics);
     }
 
@@ -66,7 +74,8 @@ record Core(SequencedMap<String, URI> databases, Login login, Map<String, URI> m
     /** The refusal does not repeat the value, which may have a password. */
     private static URI database(ConfigNode core) throws UntranslatableException {
         if (!ENDPOINT.matcher(core.text("endpoint")).matches()) {
-            throw new UntranslatableException(core.path().child("endpoint"),
+            throw new UntranslatableException(
+                    core.path().child("endpoint"),
                     "write the database of Open5GS as mongodb://HOST:PORT/open5gs, with one host and no options;"
                             + " the login and TLS are set in connectivity-service/open5gs");
         }

@@ -1,32 +1,33 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
-import org.bson.BsonDocument;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.Configuration;
-import java.util.function.Function;
-import java.util.HashMap;
 import dev.trimtab.adapter.kit.Inspector;
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.SystemAlarm;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.Translations;
+import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import dev.trimtab.adapter.kit.SystemAlarm;
-import dev.trimtab.model.TargetId;
-import com.fasterxml.jackson.databind.node.TextNode;
-import dev.trimtab.adapter.kit.objects.Translations;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.net.URI;
-import dev.trimtab.adapter.kit.objects.UntranslatableException;
-import dev.trimtab.adapter.kit.objects.WantedObject;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.bson.BsonDocument;
+
 /** Reads the databases of a target for {@code trimtab drift} and {@code trimtab import}. */
 final class DatabaseInspector implements Inspector {
     private static final int DOCUMENTS_MAX = 200_000;
@@ -48,9 +49,12 @@ final class DatabaseInspector implements Inspector {
         Map<URI, Integer> problems = new HashMap<>();
         for (var wanted : subscribers(accepted.json()).entrySet()) {
             Database database = client.connect(wanted.getKey());
-            for (List<String> imsis : Database.portions(List.copyOf(wanted.getValue().keySet()))) {
-                for (SubscriberDocument found : client.documents(database, imsis).values()) {
-                    WantedObject object = Objects.requireNonNull(wanted.getValue().get(found.imsi()));
+            for (List<String> imsis :
+                    Database.portions(List.copyOf(wanted.getValue().keySet()))) {
+                for (SubscriberDocument found :
+                        client.documents(database, imsis).values()) {
+                    WantedObject object =
+                            Objects.requireNonNull(wanted.getValue().get(found.imsi()));
                     try {
                         compare(object, found).ifPresent(differences::add);
                     } catch (SubscriberDocument.UnreadableException e) {
@@ -64,19 +68,26 @@ final class DatabaseInspector implements Inspector {
         return differences;
     }
 
-    private static Optional<Difference> compare(WantedObject object, SubscriberDocument found) throws SubscriberDocument.UnreadableException {
+    private static Optional<Difference> compare(WantedObject object, SubscriberDocument found)
+            throws SubscriberDocument.UnreadableException {
         if (!found.exists()) {
             return Optional.of(difference(object, "no document", "a subscriber"));
         }
         Subscriber held = found.read();
         Subscriber wanted = Subscriber.of(object.body());
         if (held.isSuspended() != wanted.isSuspended()) {
-            return Optional.of(difference(object, held.isSuspended() ? "suspended" : "active", wanted.isSuspended() ? "suspended" : "active"));
+            return Optional.of(difference(
+                    object,
+                    held.isSuspended() ? "suspended" : "active",
+                    wanted.isSuspended() ? "suspended" : "active"));
         }
         if (!held.sessions().equals(wanted.sessions())) {
-            return Optional.of(difference(object, held.sessions().toString(), wanted.sessions().toString()));
+            return Optional.of(difference(
+                    object, held.sessions().toString(), wanted.sessions().toString()));
         }
-        return wanted.isHeldBy(held) ? Optional.empty() : Optional.of(difference(object, "other keys, or another phone number", "those of the card"));
+        return wanted.isHeldBy(held)
+                ? Optional.empty()
+                : Optional.of(difference(object, "other keys, or another phone number", "those of the card"));
     }
 
     private static Difference difference(WantedObject object, String found, String intended) {
@@ -86,15 +97,20 @@ final class DatabaseInspector implements Inspector {
     List<SystemAlarm> alarms(TargetId target, URI database) {
         int count = unreadable.getOrDefault(target, Map.of()).getOrDefault(database, 0);
         String text = "subscribers whose documents cannot be understood: " + count + "; 'trimtab drift' names them";
-        return count == 0 ? List.of() : List.of(new SystemAlarm("unreadable-documents", SystemAlarm.Severity.MINOR, text));
+        return count == 0
+                ? List.of()
+                : List.of(new SystemAlarm("unreadable-documents", SystemAlarm.Severity.MINOR, text));
     }
 
     /** The subscribers of a configuration, by database and IMSI. */
-    private static Map<URI, Map<String, WantedObject>> subscribers(JsonNode configuration) throws BackendRefusedException {
+    private static Map<URI, Map<String, WantedObject>> subscribers(JsonNode configuration)
+            throws BackendRefusedException {
         Map<URI, Map<String, WantedObject>> all = new TreeMap<>();
         try {
-            Translations.translate(new Open5gsTranslation(), configuration).stream().filter(Open5gsClient::isSubscriber)
-                    .forEach(object -> all.computeIfAbsent(object.system(), _ -> new LinkedHashMap<>()).put(object.key().name(), object));
+            Translations.translate(new Open5gsTranslation(), configuration).stream()
+                    .filter(Open5gsClient::isSubscriber)
+                    .forEach(object -> all.computeIfAbsent(object.system(), _ -> new LinkedHashMap<>())
+                            .put(object.key().name(), object));
         } catch (UntranslatableException e) {
             throw new BackendRefusedException("the configuration has to be corrected first: " + e.getMessage());
         }
@@ -108,14 +124,18 @@ final class DatabaseInspector implements Inspector {
         Map<URI, Map<String, WantedObject>> configured = subscribers(present);
         var result = new ConfigurationImport((ObjectNode) present);
         if (result.databases().isEmpty()) {
-            throw new BackendRefusedException("no site has a database; set connectivity-service/core-5g/endpoint to mongodb://HOST:PORT/open5gs");
+            throw new BackendRefusedException(
+                    "no site has a database; set connectivity-service/core-5g/endpoint to mongodb://HOST:PORT/open5gs");
         }
         for (URI address : result.databases()) {
             Database database = client.connect(address);
             for (List<String> imsis : Database.portions(imsis(client, database, result))) {
                 for (SubscriberDocument found : database.read(imsis).values()) {
                     if (found.exists()) {
-                        result.add(address, found, configured.getOrDefault(address, Map.of()).get(found.imsi()));
+                        result.add(
+                                address,
+                                found,
+                                configured.getOrDefault(address, Map.of()).get(found.imsi()));
                     }
                 }
             }
@@ -124,16 +144,20 @@ final class DatabaseInspector implements Inspector {
     }
 
     /** Those that are valid, and of no other target. */
-    private static List<String> imsis(TargetClient client, Database database, ConfigurationImport result) throws BackendException {
+    private static List<String> imsis(TargetClient client, Database database, ConfigurationImport result)
+            throws BackendException {
         List<BsonDocument> documents = database.list(DOCUMENTS_MAX + 1);
         if (documents.size() > DOCUMENTS_MAX) {
-            throw new BackendRefusedException("an import takes at most " + DOCUMENTS_MAX + " subscribers, and " + database.address() + " has more");
+            throw new BackendRefusedException("an import takes at most " + DOCUMENTS_MAX + " subscribers, and "
+                    + database.address() + " has more");
         }
         Set<String> imsis = new TreeSet<>();
         for (BsonDocument document : documents) {
             String imsi = SubscriberDocument.imsiOf(document);
             if (!imsi.matches("[0-9]{14,15}")) {
-                result.leaveOut("the document " + document.toJson().replaceFirst("(?s)(.{200}).+", "$1..."), "its imsi is no string of 14 or 15 digits");
+                result.leaveOut(
+                        "the document " + document.toJson().replaceFirst("(?s)(.{200}).+", "$1..."),
+                        "its imsi is no string of 14 or 15 digits");
             } else if (!client.isOfOthers(database.address(), imsi)) {
                 imsis.add(imsi);
             }

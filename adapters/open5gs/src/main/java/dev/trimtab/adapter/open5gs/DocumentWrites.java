@@ -1,7 +1,19 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.mongodb.client.model.InsertOneModel;
+import com.mongodb.client.model.UpdateOneModel;
+import com.mongodb.client.model.WriteModel;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
@@ -12,19 +24,8 @@ import org.bson.BsonNumber;
 import org.bson.BsonObjectId;
 import org.bson.BsonString;
 import org.bson.BsonValue;
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import com.mongodb.client.model.InsertOneModel;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import org.bson.types.ObjectId;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import com.mongodb.client.model.UpdateOneModel;
-import com.mongodb.client.model.WriteModel;
+
 /** Makes the writes for one subscriber. An update sets only what differs, and keeps every field that the model does not describe. */
 final class DocumentWrites {
     private static final BsonInt32 IPV4 = new BsonInt32(1);
@@ -43,7 +44,11 @@ final class DocumentWrites {
                 .append("schema_version", new BsonInt32(1))
                 .append("imsi", name(imsi, wanted))
                 .append("msisdn", Fields.texts(secrets.msisdn().isEmpty() ? List.of() : List.of(secrets.msisdn())))
-                .append("security", keys(secrets).append("amf", new BsonString(wanted.amf())).append("sqn", new BsonInt64(sequenceNumber)))
+                .append(
+                        "security",
+                        keys(secrets)
+                                .append("amf", new BsonString(wanted.amf()))
+                                .append("sqn", new BsonInt64(sequenceNumber)))
                 .append("access_restriction_data", new BsonInt32(32))
                 .append("subscriber_status", new BsonInt32(0))
                 .append("operator_determined_barring", new BsonInt32(0))
@@ -58,7 +63,8 @@ final class DocumentWrites {
      *
      * @param hadMsisdn whether the card had a phone number before this change
      */
-    static Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber held, Subscriber wanted, boolean hadMsisdn) {
+    static Optional<WriteModel<BsonDocument>> update(
+            SubscriberDocument found, Subscriber held, Subscriber wanted, boolean hadMsisdn) {
         BsonDocument document = found.document();
         var filter = new BsonDocument("_id", document.get("_id"));
         var set = new BsonDocument();
@@ -72,9 +78,16 @@ final class DocumentWrites {
         if (secrets != null && !wanted.keys().equals(held.keys())) {
             keys(secrets).forEach((field, value) -> set.put("security." + field, value));
         }
-        if (secrets != null && (hadMsisdn || !secrets.msisdn().isEmpty()) && !secrets.msisdn().equals(found.secrets().msisdn())) {
+        if (secrets != null
+                && (hadMsisdn || !secrets.msisdn().isEmpty())
+                && !secrets.msisdn().equals(found.secrets().msisdn())) {
             Stream<String> second = Fields.texts(document, "msisdn").stream().skip(1);
-            set.put("msisdn", Fields.texts(Stream.concat(Stream.of(secrets.msisdn()), second).filter(number -> !number.isEmpty()).distinct().toList()));
+            set.put(
+                    "msisdn",
+                    Fields.texts(Stream.concat(Stream.of(secrets.msisdn()), second)
+                            .filter(number -> !number.isEmpty())
+                            .distinct()
+                            .toList()));
         }
         if (!wanted.sessions().equals(held.sessions())) {
             BsonDocument edited = document.clone();
@@ -82,7 +95,9 @@ final class DocumentWrites {
             filter.put("slice", new BsonDocument("$eq", document.get("slice", BsonNull.VALUE)));
             set.append("slice", edited.get("slice")).append("ambr", edited.get("ambr"));
         }
-        return set.isEmpty() ? Optional.empty() : Optional.of(new UpdateOneModel<>(filter, new BsonDocument("$set", set)));
+        return set.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new UpdateOneModel<>(filter, new BsonDocument("$set", set)));
     }
 
     private static BsonString name(String imsi, Subscriber subscriber) {
@@ -91,7 +106,9 @@ final class DocumentWrites {
 
     /** The core uses {@code opc} whenever it is a string, so the unused code is null. */
     private static BsonDocument keys(Secrets secrets) {
-        return new BsonDocument("k", key(secrets.k())).append("op", key(secrets.op())).append("opc", key(secrets.opc()));
+        return new BsonDocument("k", key(secrets.k()))
+                .append("op", key(secrets.op()))
+                .append("opc", key(secrets.opc()));
     }
 
     private static BsonValue key(String digits) {
@@ -99,11 +116,19 @@ final class DocumentWrites {
     }
 
     private static void setSessions(BsonDocument document, List<Session> sessions) {
-        Rates.write(document, sessions.stream().mapToLong(Session::uplink).max().orElse(0), sessions.stream().mapToLong(Session::downlink).max().orElse(0));
-        Map<Integer, List<Session>> bySlice = sessions.stream().collect(Collectors.groupingBy(Session::slice, TreeMap::new, Collectors.toList()));
-        BsonArray slices = merge(Fields.array(document, "slice"), SubscriberDocument::slice, bySlice, DocumentWrites::setSlice);
+        Rates.write(
+                document,
+                sessions.stream().mapToLong(Session::uplink).max().orElse(0),
+                sessions.stream().mapToLong(Session::downlink).max().orElse(0));
+        Map<Integer, List<Session>> bySlice =
+                sessions.stream().collect(Collectors.groupingBy(Session::slice, TreeMap::new, Collectors.toList()));
+        BsonArray slices =
+                merge(Fields.array(document, "slice"), SubscriberDocument::slice, bySlice, DocumentWrites::setSlice);
         // The UDR aborts for a subscriber without a default slice.
-        if (!slices.isEmpty() && slices.stream().noneMatch(slice -> BsonBoolean.TRUE.equals(slice.asDocument().get("default_indicator")))) {
+        if (!slices.isEmpty()
+                && slices.stream()
+                        .noneMatch(slice ->
+                                BsonBoolean.TRUE.equals(slice.asDocument().get("default_indicator")))) {
             slices.getFirst().asDocument().put("default_indicator", BsonBoolean.TRUE);
         }
         document.put("slice", slices);
@@ -113,9 +138,15 @@ final class DocumentWrites {
      * Edits each entry that has a wanted key. Other entries take the remaining keys, so that a renamed slice or DNN keeps the fields that the
      * model does not describe. Only then are entries added or dropped.
      */
-    private static <K, V> BsonArray merge(List<BsonValue> entries, Function<BsonDocument, K> keyOf, Map<K, V> wanted, BiConsumer<BsonDocument, V> edit) {
+    private static <K, V> BsonArray merge(
+            List<BsonValue> entries,
+            Function<BsonDocument, K> keyOf,
+            Map<K, V> wanted,
+            BiConsumer<BsonDocument, V> edit) {
         Map<K, V> rest = new LinkedHashMap<>(wanted);
-        List<Optional<V>> matches = entries.stream().map(entry -> Optional.ofNullable(rest.remove(keyOf.apply(entry.asDocument())))).toList();
+        List<Optional<V>> matches = entries.stream()
+                .map(entry -> Optional.ofNullable(rest.remove(keyOf.apply(entry.asDocument()))))
+                .toList();
         var unmatched = new ArrayDeque<>(rest.values());
         var merged = new BsonArray();
         for (int i = 0; i < entries.size() || !unmatched.isEmpty(); i++) {
@@ -142,13 +173,20 @@ final class DocumentWrites {
         }
         Map<String, Session> byDnn = new LinkedHashMap<>();
         sessions.forEach(session -> byDnn.put(session.dnn(), session));
-        slice.put("session", merge(Fields.array(slice, "session"), session -> Fields.text(session, "name"), byDnn, DocumentWrites::setSession));
+        slice.put(
+                "session",
+                merge(
+                        Fields.array(slice, "session"),
+                        session -> Fields.text(session, "name"),
+                        byDnn,
+                        DocumentWrites::setSession));
     }
 
     /** The UDR aborts for a session without a type or without the two flags of pre-emption. */
     private static void setSession(BsonDocument entry, Session session) {
         entry.put("name", new BsonString(session.dnn()));
-        BsonDocument arp = Fields.ensure(Fields.ensure(entry, "qos").append("index", new BsonInt32(session.qci())), "arp");
+        BsonDocument arp =
+                Fields.ensure(Fields.ensure(entry, "qos").append("index", new BsonInt32(session.qci())), "arp");
         arp.put("priority_level", new BsonInt32(session.arp()));
         require(entry, "type", IPV4);
         require(arp, "pre_emption_capability", NO_PRE_EMPTION);
@@ -169,6 +207,7 @@ final class DocumentWrites {
 
     /** Makes a field an int32, and keeps its value if it has one. */
     private static void require(BsonDocument holder, String field, BsonInt32 otherwise) {
-        holder.put(field, holder.get(field) instanceof BsonNumber number ? new BsonInt32(number.intValue()) : otherwise);
+        holder.put(
+                field, holder.get(field) instanceof BsonNumber number ? new BsonInt32(number.intValue()) : otherwise);
     }
 }

@@ -1,11 +1,12 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Objects;
+
 /** A list of a configuration in JSON that an import edits. */
 final class EntryList {
     private final ObjectNode parent;
@@ -36,7 +37,10 @@ final class EntryList {
 
     /** Adds an entry whose key is the nearest valid and free identifier. */
     ObjectNode add(String wish) {
-        String base = wish.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("^(?![a-z])-?", "x-").replaceFirst("-$", "");
+        String base = wish.toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9]+", "-")
+                .replaceFirst("^(?![a-z])-?", "x-")
+                .replaceFirst("-$", "");
         String id = base;
         for (int number = 2; entries.containsKey(id); number++) {
             id = base + "-" + number;

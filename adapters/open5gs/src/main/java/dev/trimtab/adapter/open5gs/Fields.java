@@ -1,11 +1,12 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.List;
 import org.bson.BsonArray;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.BsonValue;
-import java.util.List;
+
 /** Reads fields as the core does: one of another BSON type is as good as missing. */
 final class Fields {
     private Fields() {}
@@ -27,7 +28,10 @@ final class Fields {
     }
 
     static List<String> texts(BsonDocument holder, String name) {
-        return array(holder, name).stream().filter(BsonValue::isString).map(value -> value.asString().getValue()).toList();
+        return array(holder, name).stream()
+                .filter(BsonValue::isString)
+                .map(value -> value.asString().getValue())
+                .toList();
     }
 
     static BsonArray texts(List<String> values) {

@@ -1,22 +1,23 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.http.Answer;
-import java.util.ArrayList;
-import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.adapter.kit.BackendRefusedException;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.trimtab.adapter.kit.http.HttpPatience;
-import dev.trimtab.adapter.kit.http.JsonHttp;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import dev.trimtab.adapter.kit.http.Login;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.SystemAlarm;
+import dev.trimtab.adapter.kit.http.Answer;
+import dev.trimtab.adapter.kit.http.HttpPatience;
+import dev.trimtab.adapter.kit.http.JsonHttp;
+import dev.trimtab.adapter.kit.http.Login;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
 /** Polls the state endpoints of the AMF, MME and SMF. Thread-safe. */
 final class MetricsServers implements AutoCloseable {
     private static final int PAGE_SIZE = 100;
@@ -59,8 +60,12 @@ final class MetricsServers implements AutoCloseable {
 
     List<SystemAlarm> alarms(Core core) {
         List<SystemAlarm> alarms = new ArrayList<>();
-        core.metrics().forEach((function, server) -> Optional.ofNullable(failures.get(name(function, server)))
-                .ifPresent(reason -> alarms.add(new SystemAlarm(function + "-state", SystemAlarm.Severity.WARNING, "the " + name(function, server) + " does not tell its state: " + reason))));
+        core.metrics()
+                .forEach((function, server) -> Optional.ofNullable(failures.get(name(function, server)))
+                        .ifPresent(reason -> alarms.add(new SystemAlarm(
+                                function + "-state",
+                                SystemAlarm.Severity.WARNING,
+                                "the " + name(function, server) + " does not tell its state: " + reason))));
         return alarms;
     }
 
@@ -68,8 +73,12 @@ final class MetricsServers implements AutoCloseable {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         ObjectNode devices = answer.putObject("devices");
         for (JsonNode device : items(smf, "/pdu-info")) {
-            device.path("pdu").valueStream().map(session -> session.path("ipv4").asText(session.path("ipv6").asText()))
-                    .filter(address -> address.matches("[0-9a-fA-F.:/]{1,64}")).findFirst()
+            device.path("pdu")
+                    .valueStream()
+                    .map(session ->
+                            session.path("ipv4").asText(session.path("ipv6").asText()))
+                    .filter(address -> address.matches("[0-9a-fA-F.:/]{1,64}"))
+                    .findFirst()
                     .ifPresent(address -> devices.put(imsi(device), address));
         }
         return answer;
@@ -90,7 +99,10 @@ final class MetricsServers implements AutoCloseable {
             JsonNode link = cell.path(is5g ? "ng" : "s1");
             if (link.path("setup_success").asBoolean()) {
                 String address = link.at("/sctp/peer").asText().replaceFirst("^\\[(.*)]:\\d+$", "$1");
-                cells.put(address, cells.path(address).asInt() + Math.max(0, cell.path("num_connected_ues").asInt()));
+                cells.put(
+                        address,
+                        cells.path(address).asInt()
+                                + Math.max(0, cell.path("num_connected_ues").asInt()));
             }
         }
         return answer;
@@ -103,10 +115,12 @@ final class MetricsServers implements AutoCloseable {
     private List<JsonNode> items(URI server, String path) throws BackendException {
         List<JsonNode> items = new ArrayList<>();
         for (int page = 0; page < PAGES_MAX; page++) {
-            Answer answer = http.send("GET", URI.create(server + path + "?page=" + page + "&page_size=" + PAGE_SIZE), null);
+            Answer answer =
+                    http.send("GET", URI.create(server + path + "?page=" + page + "&page_size=" + PAGE_SIZE), null);
             JsonNode json = answer.isSuccess() ? answer.json().path("items") : MissingNode.getInstance();
             if (!json.isArray()) {
-                throw new BackendRefusedException(path + " answers " + answer.status() + " without items; it needs Open5GS 2.7.7 or later");
+                throw new BackendRefusedException(
+                        path + " answers " + answer.status() + " without items; it needs Open5GS 2.7.7 or later");
             }
             json.forEach(items::add);
             if (json.size() < PAGE_SIZE) {

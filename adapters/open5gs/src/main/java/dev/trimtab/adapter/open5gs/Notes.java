@@ -1,14 +1,15 @@
 package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.BackendUnavailableException;
-import java.util.Collections;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.trimtab.adapter.kit.Storage;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
 /** A map of texts that the adapter keeps in the server's store, beside its ledger. Thread-safe. */
 final class Notes {
     private final Storage storage;

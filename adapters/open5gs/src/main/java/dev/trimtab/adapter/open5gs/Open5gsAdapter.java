@@ -3,10 +3,11 @@ package dev.trimtab.adapter.open5gs;
 import dev.trimtab.adapter.kit.Adapter;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
-import java.io.IOException;
-import dev.trimtab.model.ModelId;
 import dev.trimtab.adapter.kit.objects.ObjectsBackend;
 import dev.trimtab.adapter.kit.objects.ObjectsSettings;
+import dev.trimtab.model.ModelId;
+import java.io.IOException;
+
 /** The adapter {@code open5gs}. Its only setting is {@code forget}. */
 public final class Open5gsAdapter implements Adapter {
     @Override
@@ -32,6 +33,11 @@ public final class Open5gsAdapter implements Adapter {
                 throw new IllegalArgumentException("the adapter open5gs has no setting " + setting + ", only forget");
             }
         }
-        return new ObjectsBackend(new Open5gsTranslation(), new Open5gsClient(context), ObjectsSettings.defaults(), context, ObjectsSettings.forgotten(context.settings()));
+        return new ObjectsBackend(
+                new Open5gsTranslation(),
+                new Open5gsClient(context),
+                ObjectsSettings.defaults(),
+                context,
+                ObjectsSettings.forgotten(context.settings()));
     }
 }

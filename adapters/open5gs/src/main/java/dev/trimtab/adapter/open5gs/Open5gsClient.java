@@ -1,31 +1,32 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.AdapterContext;
-import java.util.ArrayList;
-import dev.trimtab.adapter.kit.objects.ClientContext;
-import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.trimtab.adapter.kit.DestructiveEffect;
-import java.io.IOException;
-import dev.trimtab.adapter.kit.Inspector;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.SystemAlarm;
+import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.Ownership;
+import dev.trimtab.adapter.kit.objects.SystemClient;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.trimtab.adapter.kit.objects.Ownership;
-import dev.trimtab.adapter.kit.SystemAlarm;
-import dev.trimtab.adapter.kit.objects.SystemClient;
-import dev.trimtab.model.TargetId;
-import java.net.URI;
-import java.io.UncheckedIOException;
-import dev.trimtab.adapter.kit.objects.WantedObject;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
 /** What the targets have in common. Each of them reads and writes through a {@link TargetClient}, with its own logins. */
 final class Open5gsClient implements SystemClient {
     static final List<ObjectKind> KINDS = List.of(Core.CONNECTION, Subscriber.KIND);
@@ -115,8 +116,11 @@ final class Open5gsClient implements SystemClient {
         List<DestructiveEffect> effects = new ArrayList<>();
         for (ObjectChange change : changes) {
             if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _) && isSubscriber(before)) {
-                effects.add(effect(before, "deletes the subscriber %s, with the fields that the model does not describe"));
-            } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after) && Subscriber.of(after.body()).sessions().size() < Subscriber.of(before.body()).sessions().size()) {
+                effects.add(
+                        effect(before, "deletes the subscriber %s, with the fields that the model does not describe"));
+            } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
+                    && Subscriber.of(after.body()).sessions().size()
+                            < Subscriber.of(before.body()).sessions().size()) {
                 effects.add(effect(before, "deletes a session of the subscriber %s, with its PCC rules"));
             }
         }
@@ -124,13 +128,18 @@ final class Open5gsClient implements SystemClient {
     }
 
     private static DestructiveEffect effect(WantedObject object, String text) {
-        return new DestructiveEffect(object.system().toString(), DestructiveEffect.Kind.DELETE, object.origin(), text.formatted(object.key().name()));
+        return new DestructiveEffect(
+                object.system().toString(),
+                DestructiveEffect.Kind.DELETE,
+                object.origin(),
+                text.formatted(object.key().name()));
     }
 
     @Override
     public List<String> warnings(List<ObjectChange> changes) {
         boolean hasSessions = changes.stream().anyMatch(change -> switch (change) {
-            case ObjectChange.Updated(WantedObject before, WantedObject _) -> isSubscriber(before) && !Subscriber.of(before.body()).isSuspended();
+            case ObjectChange.Updated(WantedObject before, WantedObject _) ->
+                isSubscriber(before) && !Subscriber.of(before.body()).isSuspended();
             case ObjectChange.Deleted(WantedObject before, Ownership _) -> isSubscriber(before);
             case ObjectChange.Added _, ObjectChange.Released _ -> false;
         });

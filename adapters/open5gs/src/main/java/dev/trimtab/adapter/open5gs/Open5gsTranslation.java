@@ -1,22 +1,23 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.objects.ConfigNode;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.util.Map;
-import dev.trimtab.adapter.kit.objects.ObjectKey;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.Omissions;
-import java.util.Set;
-import java.util.stream.Stream;
-import dev.trimtab.model.TargetId;
 import dev.trimtab.adapter.kit.objects.Translation;
-import java.net.URI;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /** Makes a subscriber of each SIM card whose device is in a group of a slice. */
 final class Open5gsTranslation implements Translation {
     private final String target;
@@ -49,7 +50,10 @@ final class Open5gsTranslation implements Translation {
             return;
         }
         for (URI database : core.addresses()) {
-            ObjectNode body = JsonNodeFactory.instance.objectNode().put("login", core.login().toString()).put("metrics", core.metrics().toString());
+            ObjectNode body = JsonNodeFactory.instance
+                    .objectNode()
+                    .put("login", core.login().toString())
+                    .put("metrics", core.metrics().toString());
             var key = new ObjectKey(Core.CONNECTION, database, target + "/" + site.key("site-id"));
             wanted.add(new WantedObject(key, database, site.path().child("connectivity-service"), body));
         }
@@ -57,8 +61,16 @@ final class Open5gsTranslation implements Translation {
         Map<String, Service> groups = Service.byGroup(configuration, site, core, wanted::refuse);
         Map<String, List<Service>> devices = byDevice(site, groups);
         Map<String, List<Service>> cards = byCard(site.unaccounted(), devices);
-        wanted.addEach(site, "device", "device-id", device -> new DeviceAccounting(devices.getOrDefault(device.key("device-id"), List.of())));
-        wanted.addEach(site, "sim-card", "sim-id", card -> new CardTranslation(cards.getOrDefault(card.key("sim-id"), List.of())));
+        wanted.addEach(
+                site,
+                "device",
+                "device-id",
+                device -> new DeviceAccounting(devices.getOrDefault(device.key("device-id"), List.of())));
+        wanted.addEach(
+                site,
+                "sim-card",
+                "sim-id",
+                card -> new CardTranslation(cards.getOrDefault(card.key("sim-id"), List.of())));
     }
 
     private static Map<String, List<Service>> byDevice(ConfigNode site, Map<String, Service> groups) {
@@ -69,7 +81,10 @@ final class Open5gsTranslation implements Translation {
                 List<Service> enabled = List.of(service);
                 List<Service> disabled = List.of(service.disabled());
                 for (ConfigNode member : group.entries("device", "device-id")) {
-                    devices.merge(member.key("device-id"), member.isOn("enable") ? enabled : disabled, Open5gsTranslation::both);
+                    devices.merge(
+                            member.key("device-id"),
+                            member.isOn("enable") ? enabled : disabled,
+                            Open5gsTranslation::both);
                 }
             }
         }
@@ -82,7 +97,14 @@ final class Open5gsTranslation implements Translation {
         for (ConfigNode device : site.entries("device", "device-id")) {
             List<Service> services = devices.get(device.key("device-id"));
             if (services != null && device.has("sim-card")) {
-                cards.merge(device.key("sim-card"), device.has(DeviceAccounting.FIXED) ? services.stream().map(service -> service.of(device)).toList() : services, Open5gsTranslation::both);
+                cards.merge(
+                        device.key("sim-card"),
+                        device.has(DeviceAccounting.FIXED)
+                                ? services.stream()
+                                        .map(service -> service.of(device))
+                                        .toList()
+                                : services,
+                        Open5gsTranslation::both);
             }
         }
         return cards;

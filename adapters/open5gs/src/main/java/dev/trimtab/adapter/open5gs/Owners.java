@@ -1,16 +1,17 @@
 package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.adapter.kit.objects.ClientContext;
-import java.util.Collection;
+import dev.trimtab.model.TargetId;
 import java.io.IOException;
+import java.net.URI;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.trimtab.adapter.kit.Storage;
 import java.util.stream.Stream;
-import dev.trimtab.model.TargetId;
-import java.net.URI;
+
 /** Tells whose a subscriber is, also where one database has several addresses. Thread-safe. */
 final class Owners {
     private final ClientContext context;
@@ -33,24 +34,36 @@ final class Owners {
 
     /** Whether another target has this subscriber. */
     boolean isOfOthers(TargetId target, URI database, String imsi) {
-        return Stream.concat(Stream.of(database), aliases(database)).flatMap(address -> context.owner(Subscriber.key(address, imsi)).stream()).anyMatch(owner -> !owner.equals(target));
+        return Stream.concat(Stream.of(database), aliases(database))
+                .flatMap(address -> context.owner(Subscriber.key(address, imsi)).stream())
+                .anyMatch(owner -> !owner.equals(target));
     }
 
     /** Whether a target has this subscriber under another address of the same database. */
     boolean isOwnedAtAlias(URI database, String imsi) {
-        return aliases(database).anyMatch(address -> context.accepted(Subscriber.key(address, imsi)).isPresent());
+        return aliases(database)
+                .anyMatch(address ->
+                        context.accepted(Subscriber.key(address, imsi)).isPresent());
     }
 
     /** The other databases in which a target has one of these subscribers. */
     List<URI> otherDatabases(TargetId target, URI database, Collection<String> imsis) {
-        return identities.all().keySet().stream().map(URI::create)
-                .filter(address -> !address.equals(database) && imsis.stream().anyMatch(imsi -> context.owner(Subscriber.key(address, imsi)).filter(target::equals).isPresent()))
+        return identities.all().keySet().stream()
+                .map(URI::create)
+                .filter(address -> !address.equals(database)
+                        && imsis.stream()
+                                .anyMatch(imsi -> context.owner(Subscriber.key(address, imsi))
+                                        .filter(target::equals)
+                                        .isPresent()))
                 .toList();
     }
 
     private Stream<URI> aliases(URI database) {
         String address = database.toString();
         String identity = identities.get(address).orElse("");
-        return identities.all().entrySet().stream().filter(other -> other.getValue().equals(identity) && !other.getKey().equals(address)).map(other -> URI.create(other.getKey()));
+        return identities.all().entrySet().stream()
+                .filter(other ->
+                        other.getValue().equals(identity) && !other.getKey().equals(address))
+                .map(other -> URI.create(other.getKey()));
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.open5gs;
 
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
+
 /** Bit rates as documents have them: {@code value} times 1000 to the power of {@code unit}. */
 final class Rates {
     /** The most kbit/s that fit a value. */
@@ -39,6 +40,8 @@ final class Rates {
             value /= 1000;
             unit++;
         }
-        Fields.ensure(ambr, direction).append("value", new BsonInt32((int) value)).append("unit", new BsonInt32(unit));
+        Fields.ensure(ambr, direction)
+                .append("value", new BsonInt32((int) value))
+                .append("unit", new BsonInt32(unit));
     }
 }

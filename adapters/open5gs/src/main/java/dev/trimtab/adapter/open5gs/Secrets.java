@@ -1,9 +1,10 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.HexFormat;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
 /**
  * The write-only values of a card. An empty text stands for a value that is not set. Keys are in lower case.
  *

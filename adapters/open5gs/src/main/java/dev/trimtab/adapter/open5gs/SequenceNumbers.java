@@ -1,21 +1,22 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
-import dev.trimtab.adapter.kit.BackendException;
-import org.bson.BsonDocument;
-import org.bson.BsonNumber;
-import java.util.Collection;
-import java.util.stream.Collectors;
 import com.mongodb.client.model.Filters;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import dev.trimtab.adapter.kit.Storage;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
 import com.mongodb.client.model.WriteModel;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Storage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bson.BsonDocument;
+import org.bson.BsonNumber;
+
 /**
  * Keeps a card's sequence number from going back when its document is made anew. No update writes the number.
  *
@@ -51,7 +52,9 @@ final class SequenceNumbers {
     /** Call it before these documents are deleted. */
     void keep(Database database, Collection<SubscriberDocument> documents) throws BackendException {
         List<WriteModel<BsonDocument>> writes = new ArrayList<>();
-        numbers(documents).forEach((card, number) -> writes.add(new UpdateOneModel<>(Filters.eq(card), Updates.max("sqn", number), new UpdateOptions().upsert(true))));
+        numbers(documents)
+                .forEach((card, number) -> writes.add(new UpdateOneModel<>(
+                        Filters.eq(card), Updates.max("sqn", number), new UpdateOptions().upsert(true))));
         if (!writes.isEmpty()) {
             database.write(DELETED, writes);
         }
@@ -65,11 +68,13 @@ final class SequenceNumbers {
     Map<String, Long> next(Database database, Map<String, Long> first) throws BackendException {
         Map<String, Long> deleted = new HashMap<>();
         for (BsonDocument kept : database.find(DELETED, Filters.in("_id", first.keySet()))) {
-            deleted.put(Fields.text(kept, "_id"), kept.get("sqn") instanceof BsonNumber number ? number.longValue() : 0L);
+            deleted.put(
+                    Fields.text(kept, "_id"), kept.get("sqn") instanceof BsonNumber number ? number.longValue() : 0L);
         }
         raise(deleted);
         Map<String, Long> next = new HashMap<>();
-        first.forEach((card, lowest) -> next.put(card, units(card) < 0 ? lowest : Math.clamp((units(card) + 2) * UNIT, lowest, MAX)));
+        first.forEach((card, lowest) ->
+                next.put(card, units(card) < 0 ? lowest : Math.clamp((units(card) + 2) * UNIT, lowest, MAX)));
         return next;
     }
 
@@ -79,7 +84,10 @@ final class SequenceNumbers {
     }
 
     private static Map<String, Long> numbers(Collection<SubscriberDocument> documents) {
-        return documents.stream().filter(SubscriberDocument::exists)
-                .collect(Collectors.toMap(found -> found.secrets().card(found.imsi()), found -> Math.clamp(found.sequenceNumber(), 0, MAX)));
+        return documents.stream()
+                .filter(SubscriberDocument::exists)
+                .collect(Collectors.toMap(
+                        found -> found.secrets().card(found.imsi()),
+                        found -> Math.clamp(found.sequenceNumber(), 0, MAX)));
     }
 }

@@ -1,13 +1,14 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.function.BiConsumer;
-import java.math.BigInteger;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.math.BigInteger;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.net.URI;
-import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.util.function.BiConsumer;
+
 /**
  * What a group in a slice gives to each of its devices.
  *
@@ -27,7 +28,8 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
      *
      * @param refuse gets what a database cannot enforce
      */
-    static Map<String, Service> byGroup(ConfigNode configuration, ConfigNode site, Core core, BiConsumer<URI, UntranslatableException> refuse) {
+    static Map<String, Service> byGroup(
+            ConfigNode configuration, ConfigNode site, Core core, BiConsumer<URI, UntranslatableException> refuse) {
         Map<String, Service> services = new TreeMap<>();
         for (ConfigNode slice : site.list("slice", "slice-id")) {
             String generation = generation(slice);
@@ -45,7 +47,15 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
                     if (group.has("ip-domain")) { // only a disabled group may lack it
                         ConfigNode domain = site.entry("ip-domain", "ip-domain-id", group, "ip-domain");
                         Unsupported.markDomain(domain);
-                        services.put(use.key("device-group"), new Service(database, generation.equals("4g"), use.isOn("enable"), group.key("ip-domain"), domain.has(Unsupported.POOL_RANGE), session(configuration, slice, group, domain)));
+                        services.put(
+                                use.key("device-group"),
+                                new Service(
+                                        database,
+                                        generation.equals("4g"),
+                                        use.isOn("enable"),
+                                        group.key("ip-domain"),
+                                        domain.has(Unsupported.POOL_RANGE),
+                                        session(configuration, slice, group, domain)));
                     } else {
                         group.notNeeded("It is disabled in its slice, and has no IP domain.");
                     }
@@ -61,23 +71,38 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
         return slice.optionalText("connectivity-service").orElse("5g");
     }
 
-    private static Session session(ConfigNode configuration, ConfigNode slice, ConfigNode group, ConfigNode domain) throws UntranslatableException {
-        ConfigNode quality = configuration.entry("onf-traffic-class:traffic-class", "traffic-class-id", group, "traffic-class");
+    private static Session session(ConfigNode configuration, ConfigNode slice, ConfigNode group, ConfigNode domain)
+            throws UntranslatableException {
+        ConfigNode quality =
+                configuration.entry("onf-traffic-class:traffic-class", "traffic-class-id", group, "traffic-class");
         for (String leaf : List.of("pdb", "pelr")) {
             quality.notSent(leaf, "Open5GS has no such field: the 5QI implies it.");
         }
         int qci = quality.number("qci", DEFAULT_QCI);
         if (qci <= GUARANTEED_QCI_MAX) {
-            group.differs("traffic-class", "no guaranteed bit rate", "The default flow of a session has no guaranteed bit rate, which 5QI 1 to 4 need.");
+            group.differs(
+                    "traffic-class",
+                    "no guaranteed bit rate",
+                    "The default flow of a session has no guaranteed bit rate, which 5QI 1 to 4 need.");
         }
         ConfigNode mbr = group.container("mbr");
-        return new Session(slice.hexadecimal("sst"), slice.hexadecimal("sd"), domain.text("dnn"), qci, quality.number("arp", DEFAULT_ARP), rate(mbr, "uplink"), rate(mbr, "downlink"), "", List.of());
+        return new Session(
+                slice.hexadecimal("sst"),
+                slice.hexadecimal("sd"),
+                domain.text("dnn"),
+                qci,
+                quality.number("arp", DEFAULT_ARP),
+                rate(mbr, "uplink"),
+                rate(mbr, "downlink"),
+                "",
+                List.of());
     }
 
     private static long rate(ConfigNode mbr, String direction) throws UntranslatableException {
         long rate = mbr.unsigned(direction, BigInteger.valueOf(Rates.MAX)).longValue();
         if (!Rates.isExact(rate)) {
-            throw new UntranslatableException(mbr.path().child(direction), Long.toString(rate), "Open5GS takes whole kbit/s, from 1000 bit/s");
+            throw new UntranslatableException(
+                    mbr.path().child(direction), Long.toString(rate), "Open5GS takes whole kbit/s, from 1000 bit/s");
         }
         return rate;
     }
@@ -90,8 +115,16 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
     Service of(ConfigNode device) {
         for (ConfigNode fixed : device.entries(DeviceAccounting.FIXED, "ip-domain")) {
             if (fixed.key("ip-domain").equals(domain)) {
-                List<String> networks = fixed.entries("network", "prefix").stream().map(network -> network.key("prefix")).toList();
-                return new Service(database, is4g, isEnabled, domain, hasPoolRange, session.at(fixed.optionalText("address").orElse(""), networks));
+                List<String> networks = fixed.entries("network", "prefix").stream()
+                        .map(network -> network.key("prefix"))
+                        .toList();
+                return new Service(
+                        database,
+                        is4g,
+                        isEnabled,
+                        domain,
+                        hasPoolRange,
+                        session.at(fixed.optionalText("address").orElse(""), networks));
             }
         }
         return this;

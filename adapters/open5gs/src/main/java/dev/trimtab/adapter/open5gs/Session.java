@@ -2,6 +2,7 @@ package dev.trimtab.adapter.open5gs;
 
 import java.util.Comparator;
 import java.util.List;
+
 /**
  * One data network of a subscriber in one slice.
  *
@@ -10,11 +11,21 @@ import java.util.List;
  * @param address its fixed IPv4 address; empty for none
  * @param networks behind the device, sorted
  */
-record Session(int sst, int sd, String dnn, int qci, int arp, long uplink, long downlink, String address, List<String> networks) {
+record Session(
+        int sst,
+        int sd,
+        String dnn,
+        int qci,
+        int arp,
+        long uplink,
+        long downlink,
+        String address,
+        List<String> networks) {
     /** Source: 3GPP TS 23.003, 28.4.2. */
     static final int NO_SD = 0xffffff;
 
-    static final Comparator<Session> ORDER = Comparator.comparingInt(Session::slice).thenComparing(Session::dnn);
+    static final Comparator<Session> ORDER =
+            Comparator.comparingInt(Session::slice).thenComparing(Session::dnn);
 
     Session {
         networks = networks.stream().sorted().toList();
@@ -37,6 +48,15 @@ record Session(int sst, int sd, String dnn, int qci, int arp, long uplink, long 
     @Override
     public String toString() {
         return "%s in slice %x/%06x: 5QI %d, ARP %d, %d bit/s up, %d bit/s down%s%s"
-                .formatted(dnn, sst, sd, qci, arp, uplink, downlink, address.isEmpty() ? "" : ", at " + address, networks.isEmpty() ? "" : ", with " + networks);
+                .formatted(
+                        dnn,
+                        sst,
+                        sd,
+                        qci,
+                        arp,
+                        uplink,
+                        downlink,
+                        address.isEmpty() ? "" : ", at " + address,
+                        networks.isEmpty() ? "" : ", with " + networks);
     }
 }

@@ -1,19 +1,20 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.open5gs.ConfigurationImport.MisfitException;
+import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
+import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
-import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.adapter.open5gs.ConfigurationImport.MisfitException;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
-import java.net.URI;
+import java.util.regex.Pattern;
+
 /**
  * Adds subscribers to one site, each as a SIM card in a device. It checks the model's rules first: the server would drop only the entry that
  * breaks one, such as a fixed address, and the rest would then overwrite the document.
@@ -41,7 +42,10 @@ final class SiteImport {
     SiteImport(ObjectNode site, GroupImport groups) {
         this.site = site;
         this.groups = groups;
-        this.format = ImsiFormat.of(leaf -> Optional.ofNullable(site.path("imsi-definition").get(leaf)).map(JsonNode::asText)).filter(one -> !one.pattern().matches("S+"));
+        this.format = ImsiFormat.of(
+                        leaf -> Optional.ofNullable(site.path("imsi-definition").get(leaf))
+                                .map(JsonNode::asText))
+                .filter(one -> !one.pattern().matches("S+"));
         this.cards = new EntryList(site, "sim-card", "sim-id");
         this.devices = new EntryList(site, "device", "device-id");
         cards.all().forEach(card -> cardsByImsi.put(card.path("imsi").asText(), card));
@@ -62,28 +66,47 @@ final class SiteImport {
     /** A card that the site has already gets the keys and groups that the database has. */
     void add(URI database, String imsi, Subscriber held, Secrets secrets) throws MisfitException {
         ObjectNode card = cardsByImsi.get(imsi);
-        ObjectNode device = card == null ? null : devicesByCard.get(card.path("sim-id").asText());
-        String status = card == null ? "active" : card.path(CardTranslation.STATUS).asText("active");
+        ObjectNode device =
+                card == null ? null : devicesByCard.get(card.path("sim-id").asText());
+        String status =
+                card == null ? "active" : card.path(CardTranslation.STATUS).asText("active");
         boolean isEnabled = card == null || card.path("enable").asBoolean(true);
-        require(held.isSuspended() || (status.equals("active") && isEnabled && (device == null || !groups.disables(device.path("device-id").asText()))),
+        require(
+                held.isSuspended()
+                        || (status.equals("active")
+                                && isEnabled
+                                && (device == null
+                                        || !groups.disables(
+                                                device.path("device-id").asText()))),
                 "it has service in the database, but not in the configuration; an import switches no card on");
         checkKeys(secrets, held.amf());
-        checkSessions(held.sessions(), device == null ? "" : device.path("device-id").asText());
+        checkSessions(
+                held.sessions(), device == null ? "" : device.path("device-id").asText());
 
         card = card == null ? cards.add("imsi-" + imsi).put("imsi", imsi) : card;
         setKeys(card, secrets, held.amf());
         if (held.isSuspended()) {
             card.put(CardTranslation.STATUS, "suspended");
         }
-        device = device == null ? devices.add("imsi-" + imsi).put("sim-card", card.path("sim-id").asText()) : device;
+        device = device == null
+                ? devices.add("imsi-" + imsi)
+                        .put("sim-card", card.path("sim-id").asText())
+                : device;
         setGroups(database, device, held.sessions());
         if (!site.has("imsi-definition")) {
-            site.putObject("imsi-definition").put("mcc", imsi.substring(0, 3)).put("mnc", imsi.substring(3, 5)).put("enterprise", 0).put("format", "S".repeat(15));
+            site.putObject("imsi-definition")
+                    .put("mcc", imsi.substring(0, 3))
+                    .put("mnc", imsi.substring(3, 5))
+                    .put("enterprise", 0)
+                    .put("format", "S".repeat(15));
         }
     }
 
     private static void checkKeys(Secrets secrets, String amf) throws MisfitException {
-        require(KEY.matcher(secrets.k()).matches() && KEY.matcher(secrets.opc() + secrets.op()).matches(), "k, and opc or op, need 32 hexadecimal digits each");
+        require(
+                KEY.matcher(secrets.k()).matches()
+                        && KEY.matcher(secrets.opc() + secrets.op()).matches(),
+                "k, and opc or op, need 32 hexadecimal digits each");
         require(amf.matches("[0-9a-f]{4}"), "amf needs 4 hexadecimal digits");
         require(secrets.msisdn().matches("(\\d{5,15})?"), "an MSISDN needs 5 to 15 digits");
     }
@@ -99,25 +122,51 @@ final class SiteImport {
             require(session.dnn().matches("\\p{Print}{1,32}"), "a DNN needs 1 to 32 printable ASCII characters");
             require(session.qci() >= 1 && session.qci() <= 32, "the 5QI" + of + " is no int32 from 1 to 32");
             require(session.arp() >= 1 && session.arp() <= 15, "the ARP" + of + " is no int32 from 1 to 15");
-            require(Rates.isExact(session.uplink()) && Rates.isExact(session.downlink()), "a bit rate" + of + " is missing, no int32, or no whole kbit/s");
+            require(
+                    Rates.isExact(session.uplink()) && Rates.isExact(session.downlink()),
+                    "a bit rate" + of + " is missing, no int32, or no whole kbit/s");
             if (!session.address().isEmpty()) {
                 require(ADDRESS.matcher(session.address()).matches(), "the fixed address" + of + " is no IPv4 address");
-                require(ownAddresses.add(session.address()) && addresses.getOrDefault(session.address(), device).equals(device), "the fixed address " + session.address() + " is used twice");
-                require(!groups.isInPool(session.address()), "the fixed address " + session.address() + " is inside a pool-range");
+                require(
+                        ownAddresses.add(session.address())
+                                && addresses
+                                        .getOrDefault(session.address(), device)
+                                        .equals(device),
+                        "the fixed address " + session.address() + " is used twice");
+                require(
+                        !groups.isInPool(session.address()),
+                        "the fixed address " + session.address() + " is inside a pool-range");
             }
-            require(session.networks().size() <= NETWORKS_MAX, "the session" + of + " has more than " + NETWORKS_MAX + " framed routes");
+            require(
+                    session.networks().size() <= NETWORKS_MAX,
+                    "the session" + of + " has more than " + NETWORKS_MAX + " framed routes");
             for (String network : session.networks()) {
                 ownNetworks.add(checkNetwork(network, device, ownNetworks));
             }
             boolean isFixed = !session.equals(session.withoutAddresses());
-            require(!isFixed || sessions.stream().filter(other -> other.dnn().equals(session.dnn())).count() == 1, "it has a fixed address for the DNN " + session.dnn() + ", and that DNN in two slices");
+            require(
+                    !isFixed
+                            || sessions.stream()
+                                            .filter(other -> other.dnn().equals(session.dnn()))
+                                            .count()
+                                    == 1,
+                    "it has a fixed address for the DNN " + session.dnn() + ", and that DNN in two slices");
         }
     }
 
     private Ipv4Range checkNetwork(String network, String device, List<Ipv4Range> own) throws MisfitException {
-        require(PREFIX.matcher(network).matches() && Ipv4Range.of(network).first() == Ipv4Range.of(network.replaceFirst("/.*", "")).first(), "a framed route is no IPv4 prefix such as 192.168.7.0/24");
+        require(
+                PREFIX.matcher(network).matches()
+                        && Ipv4Range.of(network).first()
+                                == Ipv4Range.of(network.replaceFirst("/.*", "")).first(),
+                "a framed route is no IPv4 prefix such as 192.168.7.0/24");
         Ipv4Range range = Ipv4Range.of(network);
-        require(own.stream().noneMatch(range::overlaps) && networks.entrySet().stream().noneMatch(other -> range.overlaps(other.getKey()) && !other.getValue().equals(device)), "the framed route " + network + " overlaps another");
+        require(
+                own.stream().noneMatch(range::overlaps)
+                        && networks.entrySet().stream()
+                                .noneMatch(other -> range.overlaps(other.getKey())
+                                        && !other.getValue().equals(device)),
+                "the framed route " + network + " overlaps another");
         return range;
     }
 
@@ -152,7 +201,9 @@ final class SiteImport {
                 if (!session.address().isEmpty()) {
                     entry.put("address", session.address());
                 }
-                session.networks().forEach(network -> entry.withArrayProperty("network").addObject().put("prefix", network));
+                session.networks()
+                        .forEach(network ->
+                                entry.withArrayProperty("network").addObject().put("prefix", network));
             }
         }
         noteAddresses(device);
@@ -162,7 +213,9 @@ final class SiteImport {
         String id = device.path("device-id").asText();
         for (JsonNode fixed : device.path(DeviceAccounting.FIXED)) {
             addresses.put(fixed.path("address").asText(), id);
-            fixed.path("network").forEach(network -> networks.put(Ipv4Range.of(network.path("prefix").asText()), id));
+            fixed.path("network")
+                    .forEach(network ->
+                            networks.put(Ipv4Range.of(network.path("prefix").asText()), id));
         }
     }
 }

@@ -1,22 +1,23 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.trimtab.adapter.kit.objects.ConfigNode;
-import java.util.HashMap;
-import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.net.URI;
+
 /** The state of one site: what its metrics servers report, and what its YAML files need. */
 final class SiteState {
     private static final String MEASURED = "trimtab-aether:measured";
@@ -47,10 +48,16 @@ final class SiteState {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         for (ConfigNode site : configuration.list(Core.SITES, "site-id")) {
             Core.find(site).ifPresent(core -> {
-                ObjectNode state = root.withArrayProperty(Core.SITES).addObject().put("site-id", site.key("site-id"));
+                ObjectNode state =
+                        root.withArrayProperty(Core.SITES).addObject().put("site-id", site.key("site-id"));
                 state.putObject("connectivity-service").putObject(Core.SETTINGS).set("yaml", YamlFiles.of(site, core));
                 if (!core.metrics().isEmpty()) {
-                    new SiteState(site, core, reports.getOrDefault(core.addresses().getFirst(), MissingNode.getInstance()), state).add();
+                    new SiteState(
+                                    site,
+                                    core,
+                                    reports.getOrDefault(core.addresses().getFirst(), MissingNode.getInstance()),
+                                    state)
+                            .add();
                 }
             });
         }
@@ -68,7 +75,10 @@ final class SiteState {
             String imsi = card.optionalText("imsi").orElse("");
             imsis.put(card.key("sim-id"), imsi);
             if (!CardTranslation.isActive(card) && connection(imsi).isPresent()) {
-                state.withArrayProperty("sim-card").addObject().put("sim-id", card.key("sim-id")).put("trimtab-sim-cards:session", "lasts");
+                state.withArrayProperty("sim-card")
+                        .addObject()
+                        .put("sim-id", card.key("sim-id"))
+                        .put("trimtab-sim-cards:session", "lasts");
             }
         }
         Set<String> attached = new HashSet<>();
@@ -84,29 +94,51 @@ final class SiteState {
     }
 
     private Optional<String> connection(String imsi) {
-        return registrars.stream().map(answer -> answer.path("devices").path(imsi)).filter(JsonNode::isTextual).map(JsonNode::asText).max(Comparator.naturalOrder());
+        return registrars.stream()
+                .map(answer -> answer.path("devices").path(imsi))
+                .filter(JsonNode::isTextual)
+                .map(JsonNode::asText)
+                .max(Comparator.naturalOrder());
     }
 
     private void addDevice(ConfigNode device, String imsi) {
         ObjectNode seen = state.objectNode();
-        connection(imsi).or(() -> isComplete() ? Optional.of("No") : Optional.empty()).ifPresent(connected -> seen.put("connected", connected));
+        connection(imsi)
+                .or(() -> isComplete() ? Optional.of("No") : Optional.empty())
+                .ifPresent(connected -> seen.put("connected", connected));
         if (smf.path("devices").has(imsi)) {
             seen.set("ip-address", smf.path("devices").get(imsi));
         }
-        Stream.concat(registrars.stream(), Stream.of(smf)).filter(answer -> answer.has("error")).findFirst()
+        Stream.concat(registrars.stream(), Stream.of(smf))
+                .filter(answer -> answer.has("error"))
+                .findFirst()
                 .ifPresent(answer -> seen.set("trimtab-subscribers:reason", answer.get("error")));
         if (!seen.isEmpty()) {
-            state.withArrayProperty("device").addObject().put("device-id", device.key("device-id")).set("state", seen);
+            state.withArrayProperty("device")
+                    .addObject()
+                    .put("device-id", device.key("device-id"))
+                    .set("state", seen);
         }
     }
 
     private void addSlices(Set<String> attached) {
-        Map<String, ConfigNode> groups = site.entries("device-group", "device-group-id").stream().collect(Collectors.toMap(group -> group.key("device-group-id"), group -> group));
+        Map<String, ConfigNode> groups = site.entries("device-group", "device-group-id").stream()
+                .collect(Collectors.toMap(group -> group.key("device-group-id"), group -> group));
         for (ConfigNode slice : site.list("slice", "slice-id")) {
             long count = slice.entries("device-group", "device-group").stream()
-                    .flatMap(use -> Objects.requireNonNull(groups.get(use.key("device-group"))).entries("device", "device-id").stream())
-                    .map(member -> member.key("device-id")).filter(attached::contains).distinct().count();
-            state.withArrayProperty("slice").addObject().put("slice-id", slice.key("slice-id")).putObject(MEASURED).put("connected-devices", count);
+                    .flatMap(
+                            use -> Objects.requireNonNull(groups.get(use.key("device-group")))
+                                    .entries("device", "device-id")
+                                    .stream())
+                    .map(member -> member.key("device-id"))
+                    .filter(attached::contains)
+                    .distinct()
+                    .count();
+            state.withArrayProperty("slice")
+                    .addObject()
+                    .put("slice-id", slice.key("slice-id"))
+                    .putObject(MEASURED)
+                    .put("connected-devices", count);
         }
     }
 
@@ -115,9 +147,18 @@ final class SiteState {
         for (ConfigNode cell : site.list("small-cell", "small-cell-id")) {
             String address = cell.optionalText("address").orElse("");
             if (address.matches("[0-9.]+|.*:.*")) {
-                List<JsonNode> links = registrars.stream().map(answer -> answer.path("cells").path(address)).filter(JsonNode::isNumber).toList();
-                state.withArrayProperty("small-cell").addObject().put("small-cell-id", cell.key("small-cell-id")).putObject(MEASURED)
-                        .put("up", !links.isEmpty()).put("connected-devices", links.stream().mapToInt(JsonNode::asInt).sum());
+                List<JsonNode> links = registrars.stream()
+                        .map(answer -> answer.path("cells").path(address))
+                        .filter(JsonNode::isNumber)
+                        .toList();
+                state.withArrayProperty("small-cell")
+                        .addObject()
+                        .put("small-cell-id", cell.key("small-cell-id"))
+                        .putObject(MEASURED)
+                        .put("up", !links.isEmpty())
+                        .put(
+                                "connected-devices",
+                                links.stream().mapToInt(JsonNode::asInt).sum());
             }
         }
     }

@@ -2,13 +2,14 @@ package dev.trimtab.adapter.open5gs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.adapter.kit.objects.ObjectKey;
-import dev.trimtab.adapter.kit.objects.ObjectKind;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.ObjectKind;
 import java.net.URI;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What the model says of one document. Its {@link #body} has only fingerprints of the secrets, so the ledger and the logs never have more.
  *
@@ -16,7 +17,13 @@ import java.net.URI;
  * @param msisdn the fingerprint of the phone number; empty for none
  * @param secrets null if it was read from the ledger
  */
-record Subscriber(String keys, String msisdn, String amf, boolean isSuspended, List<Session> sessions, @Nullable Secrets secrets) {
+record Subscriber(
+        String keys,
+        String msisdn,
+        String amf,
+        boolean isSuspended,
+        List<Session> sessions,
+        @Nullable Secrets secrets) {
     static final ObjectKind KIND = new ObjectKind(1, "subscriber", true);
 
     /** Takes the secrets along in memory. As JSON it is only their fingerprint. */
@@ -31,7 +38,13 @@ record Subscriber(String keys, String msisdn, String amf, boolean isSuspended, L
     }
 
     static Subscriber of(Secrets secrets, String amf, boolean isSuspended, List<Session> sessions) {
-        return new Subscriber(secrets.keysFingerprint(), secrets.msisdn().isEmpty() ? "" : secrets.msisdnFingerprint(), amf, isSuspended, sessions.stream().sorted(Session.ORDER).toList(), secrets);
+        return new Subscriber(
+                secrets.keysFingerprint(),
+                secrets.msisdn().isEmpty() ? "" : secrets.msisdnFingerprint(),
+                amf,
+                isSuspended,
+                sessions.stream().sorted(Session.ORDER).toList(),
+                secrets);
     }
 
     static ObjectKey key(URI database, String imsi) {
@@ -40,11 +53,29 @@ record Subscriber(String keys, String msisdn, String amf, boolean isSuspended, L
 
     /** Reads a {@link #body}. */
     static Subscriber of(JsonNode body) {
-        List<Session> sessions = body.path("sessions").valueStream()
-                .map(session -> new Session(session.path("sst").asInt(), session.path("sd").asInt(), session.path("dnn").asText(), session.path("qci").asInt(), session.path("arp").asInt(),
-                        session.path("up").asLong(), session.path("down").asLong(), session.path("address").asText(), session.path("networks").valueStream().map(JsonNode::asText).toList()))
+        List<Session> sessions = body.path("sessions")
+                .valueStream()
+                .map(session -> new Session(
+                        session.path("sst").asInt(),
+                        session.path("sd").asInt(),
+                        session.path("dnn").asText(),
+                        session.path("qci").asInt(),
+                        session.path("arp").asInt(),
+                        session.path("up").asLong(),
+                        session.path("down").asLong(),
+                        session.path("address").asText(),
+                        session.path("networks")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList()))
                 .toList();
-        return new Subscriber(body.path("keys").asText(), body.path("msisdn").asText(), body.path("amf").asText(), body.has("suspended"), sessions, body.path("keys") instanceof KeysNode node ? node.secrets : null);
+        return new Subscriber(
+                body.path("keys").asText(),
+                body.path("msisdn").asText(),
+                body.path("amf").asText(),
+                body.has("suspended"),
+                sessions,
+                body.path("keys") instanceof KeysNode node ? node.secrets : null);
     }
 
     ObjectNode body() {
@@ -57,19 +88,31 @@ record Subscriber(String keys, String msisdn, String amf, boolean isSuspended, L
             body.put("suspended", true);
         }
         for (Session session : sessions) {
-            ObjectNode json = body.withArrayProperty("sessions").addObject().put("sst", session.sst()).put("sd", session.sd()).put("dnn", session.dnn())
-                    .put("qci", session.qci()).put("arp", session.arp()).put("up", session.uplink()).put("down", session.downlink());
+            ObjectNode json = body.withArrayProperty("sessions")
+                    .addObject()
+                    .put("sst", session.sst())
+                    .put("sd", session.sd())
+                    .put("dnn", session.dnn())
+                    .put("qci", session.qci())
+                    .put("arp", session.arp())
+                    .put("up", session.uplink())
+                    .put("down", session.downlink());
             if (!session.address().isEmpty()) {
                 json.put("address", session.address());
             }
-            session.networks().forEach(network -> json.withArrayProperty("networks").add(network));
+            session.networks()
+                    .forEach(network -> json.withArrayProperty("networks").add(network));
         }
         return body;
     }
 
     /** Whether a document has all of this. A phone number that the card does not have is the operator's own. */
     boolean isHeldBy(Subscriber held) {
-        return keys.equals(held.keys) && hasMsisdnOf(held) && amf.equals(held.amf) && isSuspended == held.isSuspended && sessions.equals(held.sessions);
+        return keys.equals(held.keys)
+                && hasMsisdnOf(held)
+                && amf.equals(held.amf)
+                && isSuspended == held.isSuspended
+                && sessions.equals(held.sessions);
     }
 
     boolean hasMsisdnOf(Subscriber held) {

@@ -1,29 +1,30 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
+import com.mongodb.client.model.DeleteManyModel;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.WriteModel;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.objects.Batch;
-import org.bson.BsonDocument;
-import org.bson.BsonValue;
-import java.util.function.Consumer;
-import com.mongodb.client.model.DeleteManyModel;
-import com.mongodb.client.model.Filters;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
+import java.net.URI;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.adapter.kit.objects.ObjectKey;
 import java.util.Objects;
 import java.util.Optional;
-import dev.trimtab.model.Path;
 import java.util.Set;
-import java.net.URI;
-import dev.trimtab.adapter.kit.objects.WantedObject;
-import com.mongodb.client.model.WriteModel;
+import java.util.function.Consumer;
+import org.bson.BsonDocument;
+import org.bson.BsonValue;
+
 /** The writes of one change to one database. It reads each document first, and writes only what differs. For one thread. */
 final class SubscriberBatch implements Batch {
     private final TargetClient client;
@@ -101,16 +102,23 @@ final class SubscriberBatch implements Batch {
     /** The model keeps the addresses of one site apart. Other sites, other targets and foreign subscribers may share the database. */
     private void checkAddresses(Database database) throws BackendException {
         Map<String, Set<String>> wanted = new HashMap<>();
-        puts.keySet().forEach(imsi -> wanted(imsi).sessions().stream().map(Session::address).filter(fixed -> !fixed.isEmpty())
-                .forEach(fixed -> wanted.computeIfAbsent(fixed, _ -> new HashSet<>()).add(imsi)));
+        puts.keySet()
+                .forEach(imsi -> wanted(imsi).sessions().stream()
+                        .map(Session::address)
+                        .filter(fixed -> !fixed.isEmpty())
+                        .forEach(fixed -> wanted.computeIfAbsent(fixed, _ -> new HashSet<>())
+                                .add(imsi)));
         for (List<String> portion : Database.portions(List.copyOf(wanted.keySet()))) {
             Map<String, Set<String>> holders = database.holders(portion);
             for (String fixed : portion) {
                 Set<String> before = holders.getOrDefault(fixed, Set.of());
                 Set<String> after = new HashSet<>(wanted.getOrDefault(fixed, Set.of()));
-                before.stream().filter(imsi -> !puts.containsKey(imsi) && !deletes.contains(imsi)).forEach(after::add);
+                before.stream()
+                        .filter(imsi -> !puts.containsKey(imsi) && !deletes.contains(imsi))
+                        .forEach(after::add);
                 if (after.size() > 1 && !before.containsAll(after)) {
-                    throw new BackendRefusedException("another subscriber in " + address + " has the fixed address " + fixed);
+                    throw new BackendRefusedException(
+                            "another subscriber in " + address + " has the fixed address " + fixed);
                 }
             }
         }
@@ -120,7 +128,10 @@ final class SubscriberBatch implements Batch {
         List<SubscriberDocument> own = new ArrayList<>();
         for (SubscriberDocument found : client.documents(database, imsis).values()) {
             // After a change that failed, the document under a new name may be somebody else's.
-            if (found.exists() && (accepted(found.imsi()).isPresent() || DocumentWrites.id(found.imsi()).equals(found.document().get("_id")))) {
+            if (found.exists()
+                    && (accepted(found.imsi()).isPresent()
+                            || DocumentWrites.id(found.imsi())
+                                    .equals(found.document().get("_id")))) {
                 var _ = TargetClient.understand(found);
                 own.add(found);
             }
@@ -158,9 +169,11 @@ final class SubscriberBatch implements Batch {
         }
     }
 
-    private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted) throws BackendException {
+    private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted)
+            throws BackendException {
         Optional<Subscriber> accepted = accepted(found.imsi());
-        boolean isRepair = accepted.filter(before -> before.body().equals(wanted.body())).isPresent();
+        boolean isRepair =
+                accepted.filter(before -> before.body().equals(wanted.body())).isPresent();
         Subscriber held;
         try {
             held = found.read();
@@ -179,7 +192,11 @@ final class SubscriberBatch implements Batch {
         if (wanted.isSuspended() && !held.isSuspended()) {
             suspended.add(Objects.requireNonNull(puts.get(found.imsi())).origin());
         }
-        return DocumentWrites.update(found, held, wanted, accepted.filter(before -> !before.msisdn().isEmpty()).isPresent());
+        return DocumentWrites.update(
+                found,
+                held,
+                wanted,
+                accepted.filter(before -> !before.msisdn().isEmpty()).isPresent());
     }
 
     private void insert(Database database, List<String> imsis) throws BackendException {
@@ -192,7 +209,8 @@ final class SubscriberBatch implements Batch {
         List<WriteModel<BsonDocument>> inserts = new ArrayList<>();
         for (String imsi : imsis) {
             Secrets secrets = secrets(imsi);
-            inserts.add(DocumentWrites.insert(imsi, wanted(imsi), secrets, Objects.requireNonNull(numbers.get(secrets.card(imsi)))));
+            inserts.add(DocumentWrites.insert(
+                    imsi, wanted(imsi), secrets, Objects.requireNonNull(numbers.get(secrets.card(imsi)))));
         }
         write(database, inserts);
         shared.numbers().raise(numbers);
@@ -204,7 +222,8 @@ final class SubscriberBatch implements Batch {
     }
 
     private static BackendUnavailableException awaitingKeys() {
-        return BackendUnavailableException.unfinished("the adapter has restarted, and waits for the SIM keys of the configuration");
+        return BackendUnavailableException.unfinished(
+                "the adapter has restarted, and waits for the SIM keys of the configuration");
     }
 
     private void write(Database database, List<WriteModel<BsonDocument>> writes) throws BackendException {

@@ -1,16 +1,17 @@
 package dev.trimtab.adapter.open5gs;
 
 import java.util.ArrayList;
-import org.bson.BsonDocument;
-import org.bson.BsonNumber;
-import org.bson.BsonValue;
-import java.util.stream.Collectors;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bson.BsonDocument;
+import org.bson.BsonNumber;
+import org.bson.BsonValue;
+
 /**
  * What a database has under one IMSI, read as the core reads it. Source: {@code lib/dbi/subscription.c} of Open5GS.
  *
@@ -21,7 +22,8 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
     /** Before the IMSI of a suspended card, so that no network function finds it. The 5G core ignores {@code subscriber_status}. */
     static final String SUSPENDED = "suspended-";
 
-    private static final Set<String> OF_THE_CORE = Set.of("_id", "imsi", "imeisv", "mme_host", "mme_realm", "mme_timestamp", "purge_flag");
+    private static final Set<String> OF_THE_CORE =
+            Set.of("_id", "imsi", "imeisv", "mme_host", "mme_realm", "mme_timestamp", "purge_flag");
     private static final Pattern SD = Pattern.compile("(0x)?[0-9a-fA-F]{1,6}");
 
     /** The adapter cannot tell what a document means. */
@@ -34,8 +36,14 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
     }
 
     static SubscriberDocument of(String imsi, List<BsonDocument> found) {
-        Map<Boolean, List<BsonDocument>> isLeftover = found.stream().collect(Collectors.partitioningBy(document -> OF_THE_CORE.containsAll(document.keySet())));
-        return new SubscriberDocument(imsi, isLeftover.getOrDefault(false, List.of()), isLeftover.getOrDefault(true, List.of()).stream().map(document -> document.get("_id")).toList());
+        Map<Boolean, List<BsonDocument>> isLeftover = found.stream()
+                .collect(Collectors.partitioningBy(document -> OF_THE_CORE.containsAll(document.keySet())));
+        return new SubscriberDocument(
+                imsi,
+                isLeftover.getOrDefault(false, List.of()),
+                isLeftover.getOrDefault(true, List.of()).stream()
+                        .map(document -> document.get("_id"))
+                        .toList());
     }
 
     /** The IMSI of an active or suspended document. */
@@ -72,7 +80,9 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
 
     /** The WebUI stores keys with spaces, which the core skips. */
     private String hex(String field) {
-        return Fields.text(Fields.document(document(), "security"), field).replace(" ", "").toLowerCase(Locale.ROOT);
+        return Fields.text(Fields.document(document(), "security"), field)
+                .replace(" ", "")
+                .toLowerCase(Locale.ROOT);
     }
 
     long sequenceNumber() {
@@ -114,18 +124,29 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
             throw new UnreadableException("a session has no name");
         }
         BsonDocument qos = Fields.document(session, "qos");
-        return new Session(Fields.number(slice, "sst"), sd(slice), Fields.text(session, "name"), Fields.number(qos, "index"), Fields.number(Fields.document(qos, "arp"), "priority_level"),
-                rate(session, "uplink"), rate(session, "downlink"), Fields.text(Fields.document(session, "ue"), "ipv4"), Fields.texts(session, "ipv4_framed_routes"));
+        return new Session(
+                Fields.number(slice, "sst"),
+                sd(slice),
+                Fields.text(session, "name"),
+                Fields.number(qos, "index"),
+                Fields.number(Fields.document(qos, "arp"), "priority_level"),
+                rate(session, "uplink"),
+                rate(session, "downlink"),
+                Fields.text(Fields.document(session, "ue"), "ipv4"),
+                Fields.texts(session, "ipv4_framed_routes"));
     }
 
     /** A device gets the lower of the session's limit and the subscriber's. */
     private long rate(BsonDocument session, String direction) {
-        return Math.min(Rates.read(Fields.document(session, "ambr"), direction), Rates.read(Fields.document(document(), "ambr"), direction));
+        return Math.min(
+                Rates.read(Fields.document(session, "ambr"), direction),
+                Rates.read(Fields.document(document(), "ambr"), direction));
     }
 
     private static List<BsonDocument> entries(BsonDocument holder, String name) throws UnreadableException {
         List<BsonValue> entries = Fields.array(holder, name);
-        if ((holder.containsKey(name) && !holder.isArray(name)) || !entries.stream().allMatch(BsonValue::isDocument)) {
+        if ((holder.containsKey(name) && !holder.isArray(name))
+                || !entries.stream().allMatch(BsonValue::isDocument)) {
             throw new UnreadableException("the field " + name + " is no array of documents");
         }
         return entries.stream().map(BsonValue::asDocument).toList();

@@ -1,31 +1,33 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.BackendException;
-import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.adapter.kit.objects.Batch;
-import java.util.Collection;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.trimtab.adapter.kit.objects.ConfigNode;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.util.Map;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.TransactionInfo;
+import dev.trimtab.adapter.kit.objects.Batch;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
+import dev.trimtab.adapter.kit.objects.SystemClient;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.trimtab.model.Path;
-import dev.trimtab.adapter.kit.Remark;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import dev.trimtab.adapter.kit.objects.SystemClient;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.adapter.kit.TransactionInfo;
-import java.net.URI;
-import dev.trimtab.adapter.kit.objects.WantedObject;
+
 /** Reads and writes the subscribers of one target. */
 final class TargetClient implements SystemClient {
-    static final String SESSION_LASTS = "Open5GS neither changes nor ends a running session: it lasts until the device attaches again.";
+    static final String SESSION_LASTS =
+            "Open5GS neither changes nor ends a running session: it lasts until the device attaches again.";
 
     private static final String IMPORT_IT = "; 'trimtab import' takes it over as it is";
 
@@ -95,11 +97,14 @@ final class TargetClient implements SystemClient {
     public Map<ObjectKey, JsonNode> read(URI endpoint, Collection<ObjectKey> keys) throws BackendException {
         Database database = connections.database(endpoint);
         Map<ObjectKey, JsonNode> held = new HashMap<>();
-        for (List<String> imsis : Database.portions(keys.stream().map(ObjectKey::name).toList())) {
+        for (List<String> imsis :
+                Database.portions(keys.stream().map(ObjectKey::name).toList())) {
             for (SubscriberDocument found : documents(database, imsis).values()) {
                 try {
                     if (found.exists()) {
-                        held.put(Subscriber.key(endpoint, found.imsi()), found.read().body());
+                        held.put(
+                                Subscriber.key(endpoint, found.imsi()),
+                                found.read().body());
                     }
                 } catch (SubscriberDocument.UnreadableException _) {
                     held.put(Subscriber.key(endpoint, found.imsi()), JsonNodeFactory.instance.objectNode());
@@ -115,14 +120,18 @@ final class TargetClient implements SystemClient {
         Database database = connect(endpoint);
         Map<ObjectKey, JsonNode> held = new HashMap<>();
         for (List<WantedObject> portion : Database.portions(objects)) {
-            Map<String, SubscriberDocument> documents = database.read(portion.stream().map(object -> object.key().name()).toList());
+            Map<String, SubscriberDocument> documents = database.read(
+                    portion.stream().map(object -> object.key().name()).toList());
             for (WantedObject object : portion) {
-                SubscriberDocument found = Objects.requireNonNull(documents.get(object.key().name()));
+                SubscriberDocument found =
+                        Objects.requireNonNull(documents.get(object.key().name()));
                 if (isOfOthers(endpoint, found.imsi())) {
                     throw new BackendRefusedException(object.key() + " belongs to another target");
                 }
                 if (found.exists()) {
-                    held.put(object.key(), adopt(found, Subscriber.of(object.body())).body());
+                    held.put(
+                            object.key(),
+                            adopt(found, Subscriber.of(object.body())).body());
                 }
             }
         }
@@ -132,8 +141,11 @@ final class TargetClient implements SystemClient {
     /** Only the holder of a card knows its K. So a document with that K is this card's, and one with another is not. */
     static void requireSameCard(SubscriberDocument found, Subscriber wanted) throws BackendRefusedException {
         Secrets secrets = wanted.secrets();
-        if (secrets != null && !secrets.k().equals(Secrets.MASK) && !secrets.k().equals(found.secrets().k())) {
-            throw new BackendRefusedException("the database has a subscriber " + found.imsi() + " with another key" + IMPORT_IT);
+        if (secrets != null
+                && !secrets.k().equals(Secrets.MASK)
+                && !secrets.k().equals(found.secrets().k())) {
+            throw new BackendRefusedException(
+                    "the database has a subscriber " + found.imsi() + " with another key" + IMPORT_IT);
         }
     }
 
@@ -142,7 +154,8 @@ final class TargetClient implements SystemClient {
         Subscriber held = understand(found);
         requireSameCard(found, wanted);
         if (held.sessions().size() > wanted.sessions().size()) {
-            throw new BackendRefusedException("the database has the subscriber " + found.imsi() + " with more sessions than its groups give it" + IMPORT_IT);
+            throw new BackendRefusedException("the database has the subscriber " + found.imsi()
+                    + " with more sessions than its groups give it" + IMPORT_IT);
         }
         return held;
     }
@@ -162,9 +175,14 @@ final class TargetClient implements SystemClient {
 
     /** Shows the refusals of {@link #find}. The kit lists the names. */
     @Override
-    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes) throws BackendException {
+    public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
+            throws BackendException {
         List<WantedObject> added = puts.stream()
-                .filter(object -> Open5gsClient.isSubscriber(object) && shared.context().owner(object.key()).filter(target::equals).isEmpty())
+                .filter(object -> Open5gsClient.isSubscriber(object)
+                        && shared.context()
+                                .owner(object.key())
+                                .filter(target::equals)
+                                .isEmpty())
                 .toList();
         if (!added.isEmpty()) {
             var _ = find(endpoint, added);
@@ -203,7 +221,9 @@ final class TargetClient implements SystemClient {
 
     @Override
     public List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted) {
-        return suspended.getOrDefault(system, List.of()).stream().map(card -> new Remark(card, Remark.Status.DIFFERS, SESSION_LASTS, "the session that it has, if any")).toList();
+        return suspended.getOrDefault(system, List.of()).stream()
+                .map(card -> new Remark(card, Remark.Status.DIFFERS, SESSION_LASTS, "the session that it has, if any"))
+                .toList();
     }
 
     @Override

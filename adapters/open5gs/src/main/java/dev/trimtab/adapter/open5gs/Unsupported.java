@@ -1,16 +1,19 @@
 package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.objects.ConfigNode;
-import java.util.List;
 import dev.trimtab.adapter.kit.objects.Omissions;
-import java.util.Set;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import java.util.List;
+import java.util.Set;
+
 /** The parts of the Aether model that the database of Open5GS has no place for. */
 final class Unsupported {
     static final String POOL_RANGE = "trimtab-addresses:pool-range";
 
-    private static final String YAML = "Open5GS reads this from its YAML files. The state connectivity-service/open5gs/yaml shows what they need.";
-    private static final String NO_FILTERS = "Open5GS cannot block traffic, so the devices would reach everything. Filter with a firewall behind its UPF, and ";
+    private static final String YAML =
+            "Open5GS reads this from its YAML files. The state connectivity-service/open5gs/yaml shows what they need.";
+    private static final String NO_FILTERS =
+            "Open5GS cannot block traffic, so the devices would reach everything. Filter with a firewall behind its UPF, and ";
     private static final String FABRIC = "trimtab-slicing:fabric";
 
     private Unsupported() {}
@@ -18,11 +21,23 @@ final class Unsupported {
     static Omissions omissions() {
         return new Omissions()
                 .always("It is a label for people.", "display-name", "description")
-                .always("It is not for the core.", "/template", "/site/provisioned", "/site/monitoring", "/site/fabric", "/site/small-cell/control-endpoint",
-                        "/site/connectivity-service/ran-5g-service", "acc-prometheus-url", "/site/imsi-definition/enterprise", "/site/imsi-definition/format")
+                .always(
+                        "It is not for the core.",
+                        "/template",
+                        "/site/provisioned",
+                        "/site/monitoring",
+                        "/site/fabric",
+                        "/site/small-cell/control-endpoint",
+                        "/site/connectivity-service/ran-5g-service",
+                        "acc-prometheus-url",
+                        "/site/imsi-definition/enterprise",
+                        "/site/imsi-definition/format")
                 .always("Open5GS has no filters.", "/application")
                 .always("Open5GS knows a subscriber by the IMSI alone.", "/site/device/imei", "/site/sim-card/iccid")
-                .always("Open5GS takes every base station that connects.", "/site/small-cell/address", "/site/small-cell/enable")
+                .always(
+                        "Open5GS takes every base station that connects.",
+                        "/site/small-cell/address",
+                        "/site/small-cell/enable")
                 .ifUnused("No slice at a core uses it.", "/traffic-class", "/site/device-group", "/site/ip-domain")
                 .ifUnused("The slice has no bit rate.", "/site/slice/mbr");
     }
@@ -31,11 +46,13 @@ final class Unsupported {
     static void refuseDenials(ConfigNode slice) throws UntranslatableException {
         String behavior = slice.text("default-behavior");
         if (!behavior.equals("ALLOW-ALL")) {
-            throw new UntranslatableException(slice.path().child("default-behavior"), behavior, NO_FILTERS + "set ALLOW-ALL");
+            throw new UntranslatableException(
+                    slice.path().child("default-behavior"), behavior, NO_FILTERS + "set ALLOW-ALL");
         }
         for (ConfigNode filter : slice.list("filter", "application")) {
             if (!filter.isOn("allow")) {
-                throw new UntranslatableException(filter.path().child("allow"), "false", NO_FILTERS + "remove this filter");
+                throw new UntranslatableException(
+                        filter.path().child("allow"), "false", NO_FILTERS + "remove this filter");
             }
         }
     }
@@ -50,10 +67,13 @@ final class Unsupported {
     }
 
     /** @param adapters the target's others send radio shares and the fabric */
-    static void mark(ConfigNode configuration, ConfigNode site, Core core, Set<String> adapters) throws UntranslatableException {
+    static void mark(ConfigNode configuration, ConfigNode site, Core core, Set<String> adapters)
+            throws UntranslatableException {
         site.container("imsi-definition").notSent("mcc", YAML);
         site.container("imsi-definition").notSent("mnc", YAML);
-        site.container("connectivity-service").container("core-5g").notSent("trimtab-aether:amf-endpoint", "The AMF of Open5GS has no call that ends a session.");
+        site.container("connectivity-service")
+                .container("core-5g")
+                .notSent("trimtab-aether:amf-endpoint", "The AMF of Open5GS has no call that ends a session.");
         site.list("upf", "upf-id").forEach(upf -> upf.notSent(YAML));
         for (ConfigNode cell : site.list("small-cell", "small-cell-id")) {
             cell.notSent("tac", YAML);
@@ -72,7 +92,8 @@ final class Unsupported {
         }
     }
 
-    private static void markSlice(ConfigNode configuration, ConfigNode slice, Set<String> adapters) throws UntranslatableException {
+    private static void markSlice(ConfigNode configuration, ConfigNode slice, Set<String> adapters)
+            throws UntranslatableException {
         var _ = slice.subtree("default-behavior"); // refuseDenials judges it
         slice.notSent("upf", YAML);
         for (String member : List.of("isolation", "own-addresses", "isolated")) {
@@ -82,11 +103,16 @@ final class Unsupported {
         if (mbr.has("uplink") || mbr.has("downlink")) {
             mbr.notSent("Open5GS limits each device, but not a whole slice.");
         }
-        slice.list("priority-traffic-rule", "priority-traffic-rule-id").forEach(rule -> rule.notSent("The adapter writes no PCC rules."));
+        slice.list("priority-traffic-rule", "priority-traffic-rule-id")
+                .forEach(rule -> rule.notSent("The adapter writes no PCC rules."));
         for (ConfigNode filter : slice.list("filter", "application")) {
-            ConfigNode application = configuration.unaccounted().entry("onf-application:application", "application-id", filter, "application");
-            if (application.list("endpoint", "endpoint-id").stream().anyMatch(endpoint -> endpoint.has("mbr") || endpoint.has("traffic-class"))) {
-                filter.notSent("The adapter writes no PCC rules, so the rates and classes of the application's endpoints have no effect.");
+            ConfigNode application = configuration
+                    .unaccounted()
+                    .entry("onf-application:application", "application-id", filter, "application");
+            if (application.list("endpoint", "endpoint-id").stream()
+                    .anyMatch(endpoint -> endpoint.has("mbr") || endpoint.has("traffic-class"))) {
+                filter.notSent(
+                        "The adapter writes no PCC rules, so the rates and classes of the application's endpoints have no effect.");
             } else {
                 filter.notNeeded("Open5GS allows all traffic.");
             }

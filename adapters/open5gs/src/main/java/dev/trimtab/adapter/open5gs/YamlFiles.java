@@ -1,16 +1,17 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import dev.trimtab.adapter.kit.objects.ConfigNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** What the YAML files of Open5GS need for a site: its network, slices, tracking areas and pools. Source: {@code configs/open5gs} there. */
 final class YamlFiles {
     private final ConfigNode site;
@@ -33,23 +34,41 @@ final class YamlFiles {
         if (!slices.isEmpty()) {
             String supported = "{%s, s_nssai: %s}".formatted(yaml.plmn, slices);
             files.put("amf", "amf:\n" + list("tai", yaml.areas()) + list("plmn_support", List.of(supported)));
-            files.put("nssf", "nssf:\n  sbi:\n    client:\n      nsi: # each with the uri of your NRF\n" + slices.stream().map(slice -> "        - s_nssai: " + slice + "\n").collect(Collectors.joining()));
+            files.put(
+                    "nssf",
+                    "nssf:\n  sbi:\n    client:\n      nsi: # each with the uri of your NRF\n"
+                            + slices.stream()
+                                    .map(slice -> "        - s_nssai: " + slice + "\n")
+                                    .collect(Collectors.joining()));
         }
         if (core.databases().containsKey("4g")) {
             files.put("mme", "mme:\n" + list("tai", yaml.areas()));
         }
-        return files.put("smf", "smf:\n" + list("session", yaml.pools(true)) + yaml.smf()).put("upf", "upf:\n" + list("session", yaml.pools(false)));
+        return files.put("smf", "smf:\n" + list("session", yaml.pools(true)) + yaml.smf())
+                .put("upf", "upf:\n" + list("session", yaml.pools(false)));
     }
 
     private List<String> slices() {
-        return site.list("slice", "slice-id").stream().filter(slice -> Service.generation(slice).equals("5g")).map(slice -> {
-            int sd = Integer.parseInt(slice.key("sd"), 16);
-            return "{sst: %d%s}".formatted(Integer.parseInt(slice.key("sst"), 16), sd == Session.NO_SD ? "" : ", sd: \"%06x\"".formatted(sd));
-        }).distinct().toList();
+        return site.list("slice", "slice-id").stream()
+                .filter(slice -> Service.generation(slice).equals("5g"))
+                .map(slice -> {
+                    int sd = Integer.parseInt(slice.key("sd"), 16);
+                    return "{sst: %d%s}"
+                            .formatted(
+                                    Integer.parseInt(slice.key("sst"), 16),
+                                    sd == Session.NO_SD ? "" : ", sd: \"%06x\"".formatted(sd));
+                })
+                .distinct()
+                .toList();
     }
 
     private List<String> areas() {
-        List<Integer> codes = site.list("small-cell", "small-cell-id").stream().filter(cell -> cell.isOn("enable")).map(cell -> Integer.parseInt(cell.key("tac"), 16)).distinct().sorted().toList();
+        List<Integer> codes = site.list("small-cell", "small-cell-id").stream()
+                .filter(cell -> cell.isOn("enable"))
+                .map(cell -> Integer.parseInt(cell.key("tac"), 16))
+                .distinct()
+                .sorted()
+                .toList();
         return codes.isEmpty() ? List.of() : List.of("{%s, tac: %s}".formatted(plmn, codes));
     }
 
@@ -59,30 +78,53 @@ final class YamlFiles {
 
     /** Two entries with one subnet would give out each address twice, so DNNs that share a subnet get one entry without a DNN. */
     private List<String> pools(boolean withRange) {
-        Map<String, List<ConfigNode>> subnets = domains().stream().collect(Collectors.groupingBy(domain -> domain.key("subnet"), TreeMap::new, Collectors.toList()));
+        Map<String, List<ConfigNode>> subnets = domains().stream()
+                .collect(Collectors.groupingBy(domain -> domain.key("subnet"), TreeMap::new, Collectors.toList()));
         List<String> pools = new ArrayList<>();
         subnets.forEach((subnet, domains) -> {
             List<String> dnns = values(domains, "dnn");
-            List<String> ranges = domains.stream().map(domain -> domain.container(Unsupported.POOL_RANGE)).filter(range -> withRange && range.has("first"))
-                    .map(range -> quoted(range.key("first") + "-" + range.key("last"))).distinct().toList();
-            pools.add("{subnet: %s%s%s}".formatted(subnet, dnns.size() == 1 ? ", dnn: " + dnns.getFirst() : "", ranges.isEmpty() ? "" : ", range: " + ranges));
+            List<String> ranges = domains.stream()
+                    .map(domain -> domain.container(Unsupported.POOL_RANGE))
+                    .filter(range -> withRange && range.has("first"))
+                    .map(range -> quoted(range.key("first") + "-" + range.key("last")))
+                    .distinct()
+                    .toList();
+            pools.add("{subnet: %s%s%s}"
+                    .formatted(
+                            subnet,
+                            dnns.size() == 1 ? ", dnn: " + dnns.getFirst() : "",
+                            ranges.isEmpty() ? "" : ", range: " + ranges));
         });
         return pools;
     }
 
     /** The SMF has one list of name servers and one MTU for all DNNs. */
     private String smf() {
-        List<String> servers = Stream.of("dns-primary", "dns-secondary").flatMap(leaf -> values(domains(), leaf).stream()).distinct().toList();
-        OptionalInt mtu = domains().stream().filter(domain -> domain.has("mtu")).mapToInt(domain -> domain.number("mtu", 0)).min();
+        List<String> servers = Stream.of("dns-primary", "dns-secondary")
+                .flatMap(leaf -> values(domains(), leaf).stream())
+                .distinct()
+                .toList();
+        OptionalInt mtu = domains().stream()
+                .filter(domain -> domain.has("mtu"))
+                .mapToInt(domain -> domain.number("mtu", 0))
+                .min();
         return list("dns", servers) + (mtu.isPresent() ? "  mtu: " + mtu.getAsInt() + "\n" : "");
     }
 
     private static List<String> values(List<ConfigNode> nodes, String leaf) {
-        return nodes.stream().flatMap(node -> node.optionalText(leaf).stream()).map(YamlFiles::quoted).distinct().toList();
+        return nodes.stream()
+                .flatMap(node -> node.optionalText(leaf).stream())
+                .map(YamlFiles::quoted)
+                .distinct()
+                .toList();
     }
 
     private static String list(String name, List<String> items) {
-        return items.isEmpty() ? "" : items.stream().map(item -> "    - " + item + "\n").collect(Collectors.joining("", "  " + name + ":\n", ""));
+        return items.isEmpty()
+                ? ""
+                : items.stream()
+                        .map(item -> "    - " + item + "\n")
+                        .collect(Collectors.joining("", "  " + name + ":\n", ""));
     }
 
     /** A JSON string is one of YAML too. */

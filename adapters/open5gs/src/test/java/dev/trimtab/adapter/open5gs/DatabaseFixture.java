@@ -1,37 +1,39 @@
 package dev.trimtab.adapter.open5gs;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import dev.trimtab.fixtures.open5gs.Attach;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.Filters;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.bson.conversions.Bson;
-import org.bson.BsonDocument;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
-import dev.trimtab.adapter.kit.fake.FakeContext;
-import com.mongodb.client.model.Filters;
-import java.io.IOException;
 import dev.trimtab.adapter.kit.Inspector;
-import java.util.List;
-import java.util.Map;
-import com.mongodb.client.MongoCollection;
-import dev.trimtab.testing.Needs;
+import dev.trimtab.adapter.kit.fake.FakeContext;
+import dev.trimtab.fixtures.open5gs.Attach;
 import dev.trimtab.fixtures.open5gs.Operator;
-import java.util.Optional;
 import dev.trimtab.fixtures.open5gs.RealMongoDb;
 import dev.trimtab.fixtures.open5gs.SimulatedOpen5gs;
 import dev.trimtab.model.TargetId;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.TestInstance;
 import dev.trimtab.model.Violation;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.bson.json.JsonWriterSettings;
-import org.bson.json.JsonMode;
+import dev.trimtab.testing.Needs;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bson.BsonDocument;
+import org.bson.conversions.Bson;
+import org.bson.json.JsonMode;
+import org.bson.json.JsonWriterSettings;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
 /** One MongoDB for a test class. Each test has a database, an adapter, a core and an enterprise of its own. */
 @Needs("mongod")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -94,7 +96,9 @@ abstract class DatabaseFixture {
     }
 
     List<String> drift() throws BackendException {
-        return adapter.inspector().orElseThrow().drift(ACME, acme.configuration()).stream().map(one -> String.valueOf(one.found())).toList();
+        return adapter.inspector().orElseThrow().drift(ACME, acme.configuration()).stream()
+                .map(one -> String.valueOf(one.found()))
+                .toList();
     }
 
     /** Answers what was left out. */
@@ -110,11 +114,19 @@ abstract class DatabaseFixture {
     }
 
     void edit(int number, Bson update) {
-        assertThat(subscribers.updateOne(Filters.eq("imsi", Operator.imsi(number)), update).getMatchedCount()).isOne();
+        assertThat(subscribers
+                        .updateOne(Filters.eq("imsi", Operator.imsi(number)), update)
+                        .getMatchedCount())
+                .isOne();
     }
 
     /** With the types and the order of all fields. */
     List<String> documents() {
-        return subscribers.find().map(document -> document.toJson(JsonWriterSettings.builder().outputMode(JsonMode.EXTENDED).build())).into(new ArrayList<>());
+        return subscribers
+                .find()
+                .map(document -> document.toJson(JsonWriterSettings.builder()
+                        .outputMode(JsonMode.EXTENDED)
+                        .build()))
+                .into(new ArrayList<>());
     }
 }

@@ -1,15 +1,16 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.AdapterModel;
-import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
-import dev.trimtab.adapter.kit.Configuration;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.trimtab.engine.schema.LoadedModel;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.AdapterModel;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.fixtures.open5gs.Operator;
+import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+
 /** A configuration that tests edit: the site {@code lab}, with the group {@code all} in the slice {@code main}. */
 final class Enterprise {
     static final LoadedModel MODEL = AdapterModel.load(new Aether21Plugin().describe());
@@ -62,7 +63,11 @@ final class Enterprise {
 
     /** The card of {@link Operator#phone}, in a device of the group. */
     Enterprise addCard(int number) {
-        return add("", "sim-card", "{'sim-id': 'c%d', 'imsi': '%s', 'trimtab-sim-cards:keys': {'k': '%s', 'opc': '%s'}}".formatted(number, Operator.imsi(number), Operator.k(number), Operator.OPC))
+        return add(
+                        "",
+                        "sim-card",
+                        "{'sim-id': 'c%d', 'imsi': '%s', 'trimtab-sim-cards:keys': {'k': '%s', 'opc': '%s'}}"
+                                .formatted(number, Operator.imsi(number), Operator.k(number), Operator.OPC))
                 .add("", "device", "{'device-id': 'd%d', 'sim-card': 'c%1$d'}".formatted(number))
                 .add("/device-group/0", "device", "{'device-id': 'd%d'}".formatted(number));
     }
@@ -70,8 +75,14 @@ final class Enterprise {
     /** Puts the first device into a second group, with another DNN, in a slice of its own. */
     Enterprise addSecondSlice(String dnn) {
         return add("", "ip-domain", "{'ip-domain-id': 'second', 'dnn': '%s', 'subnet': '10.46.0.0/16'}".formatted(dnn))
-                .add("", "device-group", "{'device-group-id': 'second', 'ip-domain': 'second', 'traffic-class': 'best', 'mbr': {'uplink': '64000', 'downlink': '64000'}, 'device': [{'device-id': 'd1'}]}")
-                .add("", "slice", "{'slice-id': 'second', 'sst': 'a', 'sd': '2B', 'default-behavior': 'ALLOW-ALL', 'device-group': [{'device-group': 'second'}]}");
+                .add(
+                        "",
+                        "device-group",
+                        "{'device-group-id': 'second', 'ip-domain': 'second', 'traffic-class': 'best', 'mbr': {'uplink': '64000', 'downlink': '64000'}, 'device': [{'device-id': 'd1'}]}")
+                .add(
+                        "",
+                        "slice",
+                        "{'slice-id': 'second', 'sst': 'a', 'sd': '2B', 'default-behavior': 'ALLOW-ALL', 'device-group': [{'device-group': 'second'}]}");
     }
 
     /** Validated, with defaults. */

@@ -1,15 +1,17 @@
 package dev.trimtab.adapter.open5gs;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.bson.BsonDocument;
-import dev.trimtab.adapter.kit.Configuration;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import dev.trimtab.fixtures.open5gs.Operator;
-import org.junit.jupiter.api.Test;
-import com.mongodb.client.model.Updates;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.mongodb.client.model.Updates;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.fixtures.open5gs.Operator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.bson.BsonDocument;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 class ImportTest extends DatabaseFixture {
     @BeforeEach
     void keepOnlyTheEndpoint() {
@@ -18,7 +20,8 @@ class ImportTest extends DatabaseFixture {
     }
 
     private void plant(int count) {
-        subscribers.insertMany(IntStream.range(0, count).mapToObj(Operator::subscriber).toList());
+        subscribers.insertMany(
+                IntStream.range(0, count).mapToObj(Operator::subscriber).toList());
     }
 
     @Test
@@ -26,10 +29,29 @@ class ImportTest extends DatabaseFixture {
         plant(8);
         edit(1, Updates.set("ambr.downlink", BsonDocument.parse("{value: 10, unit: 2}")));
         edit(2, Updates.push("slice.0.session", Operator.session("5G.ims")));
-        edit(3, Updates.push("slice", BsonDocument.parse("{sst: 2, sd: 'AB', session: [%s]}".formatted(Operator.session("internet").toJson()))));
-        edit(4, Updates.combine(Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"), Updates.set("slice.0.session.0.ipv4_framed_routes", List.of("192.168.9.0/24", "192.168.7.0/24"))));
-        edit(5, Updates.combine(Updates.set("slice.0.session.0.ue.ipv4", "172.16.3.3"), Updates.set("msisdn", List.of("49151000", "49151001"))));
-        edit(6, Updates.combine(Updates.set("security.op", Operator.OPC), Updates.unset("security.opc"), Updates.set("security.amf", "9001")));
+        edit(
+                3,
+                Updates.push(
+                        "slice",
+                        BsonDocument.parse("{sst: 2, sd: 'AB', session: [%s]}"
+                                .formatted(Operator.session("internet").toJson()))));
+        edit(
+                4,
+                Updates.combine(
+                        Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"),
+                        Updates.set(
+                                "slice.0.session.0.ipv4_framed_routes", List.of("192.168.9.0/24", "192.168.7.0/24"))));
+        edit(
+                5,
+                Updates.combine(
+                        Updates.set("slice.0.session.0.ue.ipv4", "172.16.3.3"),
+                        Updates.set("msisdn", List.of("49151000", "49151001"))));
+        edit(
+                6,
+                Updates.combine(
+                        Updates.set("security.op", Operator.OPC),
+                        Updates.unset("security.opc"),
+                        Updates.set("security.amf", "9001")));
         edit(7, Updates.set("imsi", "suspended-" + Operator.imsi(7)));
         List<String> before = documents();
         Configuration empty = acme.configuration();
@@ -37,7 +59,11 @@ class ImportTest extends DatabaseFixture {
         assertThat(importAll()).containsExactly("imported subscribers whose PCC rules stay in the database only: 8");
 
         assertThat(acme.at("").path("sim-card")).hasSize(8);
-        assertThat(acme.at("").path("device-group").valueStream().map(group -> group.path("device").size())).containsExactly(6, 1, 1, 1, 1);
+        assertThat(acme.at("")
+                        .path("device-group")
+                        .valueStream()
+                        .map(group -> group.path("device").size()))
+                .containsExactly(6, 1, 1, 1, 1);
         assertThat(acme.at("/device-group/1/mbr").path("downlink").asText()).isEqualTo("10000000");
         assertThat(acme.at("/sim-card/7").path(CardTranslation.STATUS).asText()).isEqualTo("suspended");
         assertThat(drift()).isEmpty();
@@ -68,10 +94,21 @@ class ImportTest extends DatabaseFixture {
         edit(10, Updates.set("subscriber_status", 1));
         List<String> before = documents();
 
-        assertThat(String.join("\n", importAll())).doesNotContain("secret").containsSubsequence(
-                "its imsi is no string", "01: the fixed address 10.45.0.5 is used twice", "02: the 5QI", "03: a bit rate", "04: k, and opc or op", "05: the sst",
-                "06: a framed route", "07: it has no slice", "09: there are 2 documents", "bars in 4G only");
-        assertThat(acme.at("").path("sim-card").findValuesAsText("imsi")).containsExactly(Operator.imsi(0), Operator.imsi(10));
+        assertThat(String.join("\n", importAll()))
+                .doesNotContain("secret")
+                .containsSubsequence(
+                        "its imsi is no string",
+                        "01: the fixed address 10.45.0.5 is used twice",
+                        "02: the 5QI",
+                        "03: a bit rate",
+                        "04: k, and opc or op",
+                        "05: the sst",
+                        "06: a framed route",
+                        "07: it has no slice",
+                        "09: there are 2 documents",
+                        "bars in 4G only");
+        assertThat(acme.at("").path("sim-card").findValuesAsText("imsi"))
+                .containsExactly(Operator.imsi(0), Operator.imsi(10));
         assertThat(documents()).isEqualTo(before);
     }
 
@@ -85,10 +122,13 @@ class ImportTest extends DatabaseFixture {
         subscribers.insertMany(List.of(Operator.subscriber(2), Operator.subscriber(3)));
         List<String> before = documents();
 
-        assertThat(importAll()).anyMatch(line -> line.contains("02: it has service in the database, but not in the configuration"));
+        assertThat(importAll())
+                .anyMatch(line -> line.contains("02: it has service in the database, but not in the configuration"));
 
-        assertThat(acme.at("/device-group/0").findValuesAsText("device-id")).containsExactly("imsi-" + Operator.imsi(0), "imsi-" + Operator.imsi(2), "imsi-" + Operator.imsi(3));
-        assertThat(acme.at("/device-group/1").findValuesAsText("device-id")).containsExactly("imsi-" + Operator.imsi(1));
+        assertThat(acme.at("/device-group/0").findValuesAsText("device-id"))
+                .containsExactly("imsi-" + Operator.imsi(0), "imsi-" + Operator.imsi(2), "imsi-" + Operator.imsi(3));
+        assertThat(acme.at("/device-group/1").findValuesAsText("device-id"))
+                .containsExactly("imsi-" + Operator.imsi(1));
         assertThat(documents()).isEqualTo(before);
     }
 

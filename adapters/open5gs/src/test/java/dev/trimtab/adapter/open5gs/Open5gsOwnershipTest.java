@@ -1,27 +1,29 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.AdapterContext;
-import dev.trimtab.fixtures.open5gs.Attach;
-import dev.trimtab.adapter.kit.Backend;
-import org.bson.BsonDocument;
-import dev.trimtab.adapter.kit.fake.FakeContext;
 import com.mongodb.client.model.Filters;
+import dev.trimtab.adapter.kit.AdapterContext;
+import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.contract.OwnershipContract;
+import dev.trimtab.adapter.kit.contract.Subject;
+import dev.trimtab.adapter.kit.fake.FakeContext;
+import dev.trimtab.fixtures.open5gs.Attach;
+import dev.trimtab.fixtures.open5gs.Operator;
+import dev.trimtab.model.Path;
+import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.fixtures.open5gs.Operator;
-import dev.trimtab.adapter.kit.contract.OwnershipContract;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.trimtab.model.Path;
-import dev.trimtab.testing.Scale;
 import java.util.SortedMap;
-import dev.trimtab.adapter.kit.contract.Subject;
+import org.bson.BsonDocument;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 class Open5gsOwnershipTest extends DatabaseFixture {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void keepsTheContract(long seed) throws Exception {
-        OwnershipContract.check(new Cards(), new FakeContext(Enterprise.MODEL, folder.resolve("contract")), seed, Scale.of(2, 20));
+        OwnershipContract.check(
+                new Cards(), new FakeContext(Enterprise.MODEL, folder.resolve("contract")), seed, Scale.of(2, 20));
     }
 
     /** Each entry is a card. Its variants are groups with other rates, and the last one is in another slice. */
@@ -35,13 +37,20 @@ class Open5gsOwnershipTest extends DatabaseFixture {
 
         @Override
         public String configuration(SortedMap<Integer, Integer> variants) {
-            var enterprise = new Enterprise(mongo.endpoint(database)).addSecondSlice("iot")
-                    .add("", "device-group", "{'device-group-id': 'slow', 'ip-domain': 'pool', 'traffic-class': 'best', 'mbr': {'uplink': '5000', 'downlink': '5000'}}")
+            var enterprise = new Enterprise(mongo.endpoint(database))
+                    .addSecondSlice("iot")
+                    .add(
+                            "",
+                            "device-group",
+                            "{'device-group-id': 'slow', 'ip-domain': 'pool', 'traffic-class': 'best', 'mbr': {'uplink': '5000', 'downlink': '5000'}}")
                     .add("/slice/0", "device-group", "{'device-group': 'slow'}");
             variants.keySet().forEach(enterprise::addCard);
             enterprise.at("/device-group/0").remove("device");
             enterprise.at("/device-group/1").remove("device");
-            variants.forEach((entry, variant) -> enterprise.add("/device-group/" + List.of(0, 2, 1).get(variant), "device", "{'device-id': 'd%d'}".formatted(entry)));
+            variants.forEach((entry, variant) -> enterprise.add(
+                    "/device-group/" + List.of(0, 2, 1).get(variant),
+                    "device",
+                    "{'device-id': 'd%d'}".formatted(entry)));
             return enterprise.json().toString();
         }
 
@@ -52,18 +61,29 @@ class Open5gsOwnershipTest extends DatabaseFixture {
 
         @Override
         public Map<String, Held> objects(int entry) {
-            BsonDocument document = subscribers.find(Filters.eq("imsi", Operator.imsi(entry))).first();
+            BsonDocument document =
+                    subscribers.find(Filters.eq("imsi", Operator.imsi(entry))).first();
             if (document == null) {
                 return Map.of();
             }
-            BsonDocument session = document.getArray("slice").getFirst().asDocument().getArray("session").getFirst().asDocument();
+            BsonDocument session = document.getArray("slice")
+                    .getFirst()
+                    .asDocument()
+                    .getArray("session")
+                    .getFirst()
+                    .asDocument();
             String undescribed = document.get("note") + " " + session.get("pcc_rule") + " " + session.get("type");
-            return Map.of("document", new Held(Path.parse("/site[site-id=lab]/sim-card[sim-id=c" + entry + "]"), undescribed));
+            return Map.of(
+                    "document",
+                    new Held(Path.parse("/site[site-id=lab]/sim-card[sim-id=c" + entry + "]"), undescribed));
         }
 
         @Override
         public boolean holds(int entry, int variant) {
-            return attach(entry).sessions().values().stream().map(Attach.PduSession::uplink).toList().equals(List.of(UPLINKS.get(variant)));
+            return attach(entry).sessions().values().stream()
+                    .map(Attach.PduSession::uplink)
+                    .toList()
+                    .equals(List.of(UPLINKS.get(variant)));
         }
     }
 }

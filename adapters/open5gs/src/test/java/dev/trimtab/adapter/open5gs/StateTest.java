@@ -1,15 +1,17 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.BackendRefusedException;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import dev.trimtab.fixtures.open5gs.Operator;
-import org.junit.jupiter.api.Test;
-import java.net.URI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.fixtures.open5gs.Operator;
+import java.net.URI;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
 class StateTest extends DatabaseFixture {
     private JsonNode site() {
         return Enterprise.parse(adapter.state(ACME).replace("'", "")).at("/onf-site:site/0");
@@ -18,7 +20,9 @@ class StateTest extends DatabaseFixture {
     @Test
     void devicesAndCellsAreAsTheCoreReportsThem() throws Exception {
         IntStream.range(0, 103).forEach(acme::addCard);
-        acme.set("/connectivity-service", "{'trimtab-open5gs:open5gs': {'amf': '%s', 'smf': '%1$s'}}".formatted(core.metricsUrl()))
+        acme.set(
+                        "/connectivity-service",
+                        "{'trimtab-open5gs:open5gs': {'amf': '%s', 'smf': '%1$s'}}".formatted(core.metricsUrl()))
                 .add("", "small-cell", "{'small-cell-id': 'a', 'address': '10.1.0.11', 'tac': '1'}")
                 .add("", "small-cell", "{'small-cell-id': 'b', 'address': '10.1.0.12', 'tac': '1'}")
                 .add("", "small-cell", "{'small-cell-id': 'c', 'address': 'gnb.example.org', 'tac': '1'}");
@@ -29,18 +33,23 @@ class StateTest extends DatabaseFixture {
         acme.set("/sim-card/101", "{'trimtab-sim-cards:status': 'suspended'}");
         apply();
 
-        await().until(() -> site().path("small-cell").findValuesAsText("up").equals(List.of("true", "false")) && site().path("slice").findPath("connected-devices").asInt() == 101);
-        await().untilAsserted(() -> assertThat(site().path("device")).contains(
-                Enterprise.parse("{'device-id': 'd0', 'state': {'connected': 'No'}}"),
-                Enterprise.parse("{'device-id': 'd101', 'state': {'connected': 'Yes', 'ip-address': '10.45.0.103'}}"),
-                Enterprise.parse("{'device-id': 'd102', 'state': {'connected': 'No'}}")));
-        assertThat(site().path("sim-card")).containsExactly(Enterprise.parse("{'sim-id': 'c101', 'trimtab-sim-cards:session': 'lasts'}"));
+        await().until(() -> site().path("small-cell").findValuesAsText("up").equals(List.of("true", "false"))
+                && site().path("slice").findPath("connected-devices").asInt() == 101);
+        await().untilAsserted(() -> assertThat(site().path("device"))
+                .contains(
+                        Enterprise.parse("{'device-id': 'd0', 'state': {'connected': 'No'}}"),
+                        Enterprise.parse(
+                                "{'device-id': 'd101', 'state': {'connected': 'Yes', 'ip-address': '10.45.0.103'}}"),
+                        Enterprise.parse("{'device-id': 'd102', 'state': {'connected': 'No'}}")));
+        assertThat(site().path("sim-card"))
+                .containsExactly(Enterprise.parse("{'sim-id': 'c101', 'trimtab-sim-cards:session': 'lasts'}"));
 
         core.close();
         await().until(() -> adapter.state(ACME).contains("amf-state"));
         assertThat(site().findValues("connected")).isEmpty();
         assertThat(site().has("small-cell")).isFalse();
-        assertThat(site().at("/device/0/state/trimtab-subscribers:reason").asText()).contains("does not answer");
+        assertThat(site().at("/device/0/state/trimtab-subscribers:reason").asText())
+                .contains("does not answer");
     }
 
     @Test
@@ -48,7 +57,9 @@ class StateTest extends DatabaseFixture {
         acme.set("/connectivity-service", "{'trimtab-open5gs:open5gs': {'amf': '%s'}}".formatted(core.metricsUrl()));
         for (String host : List.of(URI.create(core.metricsUrl()).getAuthority(), mongo.host())) {
             context.forbid(host);
-            assertThatThrownBy(this::apply).isInstanceOf(BackendRefusedException.class).hasMessageContaining(host);
+            assertThatThrownBy(this::apply)
+                    .isInstanceOf(BackendRefusedException.class)
+                    .hasMessageContaining(host);
             acme.at("/connectivity-service").remove(Core.SETTINGS);
         }
     }

@@ -1,23 +1,25 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.fixtures.open5gs.Attach;
-import dev.trimtab.adapter.kit.BackendRefusedException;
-import dev.trimtab.adapter.kit.Configuration;
-import org.junit.jupiter.params.provider.CsvSource;
-import com.mongodb.client.model.Filters;
-import java.util.List;
-import java.util.Map;
-import dev.trimtab.fixtures.open5gs.Operator;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.trimtab.fixtures.open5gs.Phone;
-import dev.trimtab.adapter.kit.Remark;
-import dev.trimtab.fixtures.open5gs.SimulatedOpen5gs;
-import dev.trimtab.model.TargetId;
-import org.junit.jupiter.api.Test;
-import com.mongodb.client.model.Updates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.fixtures.open5gs.Attach;
+import dev.trimtab.fixtures.open5gs.Operator;
+import dev.trimtab.fixtures.open5gs.Phone;
+import dev.trimtab.fixtures.open5gs.SimulatedOpen5gs;
+import dev.trimtab.model.TargetId;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class SubscribersTest extends DatabaseFixture {
     private static final long GIGABIT = 1_000_000_000;
     private static final String INTERNET = "1/ffffff/internet";
@@ -25,21 +27,36 @@ class SubscribersTest extends DatabaseFixture {
 
     @Test
     void phoneGetsWhatItsGroupsSay() throws Exception {
-        acme.addCard(1).addSecondSlice("iot").set("/sim-card/0", "{'trimtab-sim-cards:msisdn': '4915112345'}")
+        acme.addCard(1)
+                .addSecondSlice("iot")
+                .set("/sim-card/0", "{'trimtab-sim-cards:msisdn': '4915112345'}")
                 .set("/device-group/0/mbr", "{'uplink': '2500000'}")
-                .set("/device/0", "{'trimtab-addresses:fixed-address': [{'ip-domain': 'pool', 'address': '10.45.0.5', 'network': [{'prefix': '192.168.7.0/24'}]}]}");
+                .set(
+                        "/device/0",
+                        "{'trimtab-addresses:fixed-address': [{'ip-domain': 'pool', 'address': '10.45.0.5', 'network': [{'prefix': '192.168.7.0/24'}]}]}");
         apply();
 
-        assertThat(attach(1)).isEqualTo(new Attach("", List.of("4915112345"), Map.of(
-                INTERNET, new Attach.PduSession(9, 8, 2_500_000, GIGABIT, "10.45.0.5", List.of("192.168.7.0/24"), 0),
-                "10/00002b/iot", new Attach.PduSession(9, 8, 64_000, 64_000, "", List.of(), 0))));
+        assertThat(attach(1))
+                .isEqualTo(new Attach(
+                        "",
+                        List.of("4915112345"),
+                        Map.of(
+                                INTERNET,
+                                new Attach.PduSession(
+                                        9, 8, 2_500_000, GIGABIT, "10.45.0.5", List.of("192.168.7.0/24"), 0),
+                                "10/00002b/iot",
+                                new Attach.PduSession(9, 8, 64_000, 64_000, "", List.of(), 0))));
 
         acme.at("/device/0").remove("trimtab-addresses:fixed-address");
         acme.at("/sim-card/0").remove("trimtab-sim-cards:msisdn");
         acme.set("/slice/0/device-group/0", "{'enable': false}");
         apply();
 
-        assertThat(attach(1)).isEqualTo(new Attach("", List.of(), Map.of("10/00002b/iot", new Attach.PduSession(9, 8, 64_000, 64_000, "", List.of(), 0))));
+        assertThat(attach(1))
+                .isEqualTo(new Attach(
+                        "",
+                        List.of(),
+                        Map.of("10/00002b/iot", new Attach.PduSession(9, 8, 64_000, 64_000, "", List.of(), 0))));
         assertThat(drift()).isEmpty();
     }
 
@@ -48,11 +65,18 @@ class SubscribersTest extends DatabaseFixture {
     void cardMayChangeFromAnOpcToAnOp() throws Exception {
         acme.addCard(1);
         apply();
-        acme.set("/sim-card/0", "{'trimtab-sim-cards:keys': {'k': '465b5ce8b199b49faa5f0a2ee238a6bc', 'op': 'cdc202d5123e20f62b6d676ac72cb318'}}");
+        acme.set(
+                "/sim-card/0",
+                "{'trimtab-sim-cards:keys': {'k': '465b5ce8b199b49faa5f0a2ee238a6bc', 'op': 'cdc202d5123e20f62b6d676ac72cb318'}}");
         apply();
 
         assertThat(attach(1).rejection()).isEqualTo("MAC failure");
-        assertThat(core.attach(new Phone(Operator.imsi(1), "465b5ce8b199b49faa5f0a2ee238a6bc", "cd63cb71954a9f4e48a5994e37a02baf")).rejection()).isEmpty();
+        assertThat(core.attach(new Phone(
+                                Operator.imsi(1),
+                                "465b5ce8b199b49faa5f0a2ee238a6bc",
+                                "cd63cb71954a9f4e48a5994e37a02baf"))
+                        .rejection())
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -69,7 +93,8 @@ class SubscribersTest extends DatabaseFixture {
         List<String> before = documents();
 
         acme.set(node, change);
-        assertThat(adapter.forecast(ACME, active, acme.configuration(), false).warnings()).containsExactly(TargetClient.SESSION_LASTS);
+        assertThat(adapter.forecast(ACME, active, acme.configuration(), false).warnings())
+                .containsExactly(TargetClient.SESSION_LASTS);
         apply();
         core.reportEquipment(Operator.phone(1));
 
@@ -88,7 +113,13 @@ class SubscribersTest extends DatabaseFixture {
         Configuration without = acme.configuration();
         acme.addCard(1).set("/sim-card/0/trimtab-sim-cards:keys", "{'first-sqn': '000000000100'}");
         apply();
-        assertThat(subscribers.find().first().getDocument("security").getInt64("sqn").getValue()).isEqualTo(256);
+        assertThat(subscribers
+                        .find()
+                        .first()
+                        .getDocument("security")
+                        .getInt64("sqn")
+                        .getValue())
+                .isEqualTo(256);
         assertAttaches(phone);
 
         subscribers.drop();
@@ -97,7 +128,8 @@ class SubscribersTest extends DatabaseFixture {
 
         edit(1, Updates.set("security.sqn", 5_000_000L));
         assertAttaches(phone);
-        acme.set("/device-group/0/mbr", "{'uplink': '5000'}").set("/sim-card/0/trimtab-sim-cards:keys", "{'amf': '9001'}");
+        acme.set("/device-group/0/mbr", "{'uplink': '5000'}")
+                .set("/sim-card/0/trimtab-sim-cards:keys", "{'amf': '9001'}");
         apply();
         assertAttaches(phone);
 
@@ -132,7 +164,9 @@ class SubscribersTest extends DatabaseFixture {
         apply();
         List<String> before = documents();
 
-        acme.set("/connectivity-service/core-5g", "{'endpoint': '%s'}".formatted(mongo.endpoint(database).replace("127.0.0.1", "localhost")));
+        acme.set(
+                "/connectivity-service/core-5g",
+                "{'endpoint': '%s'}".formatted(mongo.endpoint(database).replace("127.0.0.1", "localhost")));
         apply();
 
         assertThat(documents()).isEqualTo(before);
@@ -144,7 +178,8 @@ class SubscribersTest extends DatabaseFixture {
         acme.addCard(1).set("/slice/0", "{'sd': '7'}").set("/ip-domain/0", "{'dnn': 'web'}");
         apply();
 
-        assertThat(attach(1).sessions()).isEqualTo(Map.of("1/000007/web", new Attach.PduSession(9, 8, GIGABIT, GIGABIT, "", List.of(), 1)));
+        assertThat(attach(1).sessions())
+                .isEqualTo(Map.of("1/000007/web", new Attach.PduSession(9, 8, GIGABIT, GIGABIT, "", List.of(), 1)));
         assertThat(documents().getFirst()).contains("shelf 1", "64b7f0c2a1b2c3d4e5f60001");
     }
 
@@ -158,7 +193,12 @@ class SubscribersTest extends DatabaseFixture {
 
         assertRefused(fresh().addCard(4).addCard(1), "001010000000001 with another key");
         assertRefused(fresh().addCard(2), "more sessions than its groups give it");
-        assertRefused(fresh().addCard(4).set("/device/0", "{'trimtab-addresses:fixed-address': [{'ip-domain': 'pool', 'address': '10.45.0.5'}]}"), "has the fixed address 10.45.0.5");
+        assertRefused(
+                fresh().addCard(4)
+                        .set(
+                                "/device/0",
+                                "{'trimtab-addresses:fixed-address': [{'ip-domain': 'pool', 'address': '10.45.0.5'}]}"),
+                "has the fixed address 10.45.0.5");
         assertThat(documents()).isEqualTo(before);
     }
 
@@ -168,10 +208,16 @@ class SubscribersTest extends DatabaseFixture {
         apply();
         var other = new TargetId("other");
 
-        for (String endpoint : List.of(mongo.endpoint(database), mongo.endpoint(database).replace("127.0.0.1", "localhost"))) {
+        for (String endpoint :
+                List.of(mongo.endpoint(database), mongo.endpoint(database).replace("127.0.0.1", "localhost"))) {
             var neighbour = new Enterprise(endpoint);
-            assertThat(adapter.inspector().orElseThrow().discover(other, neighbour.json()).configuration()).isEqualTo(neighbour.json());
-            assertThatThrownBy(() -> adapter.apply(other, neighbour.addCard(1).configuration())).hasMessageContaining("belongs to another target");
+            assertThat(adapter.inspector()
+                            .orElseThrow()
+                            .discover(other, neighbour.json())
+                            .configuration())
+                    .isEqualTo(neighbour.json());
+            assertThatThrownBy(() -> adapter.apply(other, neighbour.addCard(1).configuration()))
+                    .hasMessageContaining("belongs to another target");
         }
         assertThat(attach(1).rejection()).isEmpty();
     }
@@ -181,7 +227,9 @@ class SubscribersTest extends DatabaseFixture {
     }
 
     private void assertRefused(Enterprise enterprise, String reason) {
-        assertThatThrownBy(() -> adapter.apply(ACME, enterprise.configuration())).isInstanceOf(BackendRefusedException.class).hasMessageContaining(reason);
+        assertThatThrownBy(() -> adapter.apply(ACME, enterprise.configuration()))
+                .isInstanceOf(BackendRefusedException.class)
+                .hasMessageContaining(reason);
     }
 
     @Test
@@ -199,8 +247,12 @@ class SubscribersTest extends DatabaseFixture {
         assertThat(drift()).hasSize(4).noneMatch(text -> text.contains("00000000000"));
         correct();
 
-        assertThat(List.of(attach(1), attach(3), attach(4))).allMatch(attach -> attach.sessions().containsKey(INTERNET));
-        assertThat(drift()).singleElement().asString().contains("001010000000002 cannot be understood", "slice is no array");
+        assertThat(List.of(attach(1), attach(3), attach(4)))
+                .allMatch(attach -> attach.sessions().containsKey(INTERNET));
+        assertThat(drift())
+                .singleElement()
+                .asString()
+                .contains("001010000000002 cannot be understood", "slice is no array");
         await().until(() -> adapter.state(ACME).contains("unreadable-documents"));
 
         acme.set("/sim-card/0", "{'enable': false}");
@@ -219,6 +271,7 @@ class SubscribersTest extends DatabaseFixture {
         apply();
 
         assertThat(preview).contains("create subscriber '001010000000002'");
-        assertThat(preview + context.storage().read("")).doesNotContainIgnoringCase("465b5ce8", Operator.OPC, "4915112345");
+        assertThat(preview + context.storage().read(""))
+                .doesNotContainIgnoringCase("465b5ce8", Operator.OPC, "4915112345");
     }
 }

@@ -1,19 +1,21 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.objects.ConfigNode;
-import dev.trimtab.adapter.kit.Configuration;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.trimtab.adapter.kit.Remark;
-import org.junit.jupiter.api.Test;
-import dev.trimtab.adapter.kit.objects.Translations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.Translations;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class TranslationTest {
     private final Enterprise acme = new Enterprise("mongodb://core/open5gs").addCard(1);
 
@@ -22,7 +24,11 @@ class TranslationTest {
     }
 
     private void assertRefused(String reason) {
-        assertThatThrownBy(() -> Translations.translate(new Open5gsTranslation(), acme.configuration().json())).hasMessageContaining(reason).message().doesNotContain("hunter2");
+        assertThatThrownBy(() -> Translations.translate(
+                        new Open5gsTranslation(), acme.configuration().json()))
+                .hasMessageContaining(reason)
+                .message()
+                .doesNotContain("hunter2");
     }
 
     @ParameterizedTest
@@ -36,7 +42,9 @@ class TranslationTest {
             /connectivity-service/core-5g | {'endpoint': 'mongodb://core/open5gs?replicaSet=main'} | no options
             /connectivity-service/core-5g | {'endpoint': 'http://webui:5000/config'}               | mongodb://HOST:PORT/open5gs""")
     void whatOpen5gsWouldNotEnforceIsRefused(String node, String change, String reason) {
-        acme.json().setAll(Enterprise.parse("{'onf-application:application': [{'application-id': 'erp', 'address': '10.1.0.0/16'}]}"));
+        acme.json()
+                .setAll(Enterprise.parse(
+                        "{'onf-application:application': [{'application-id': 'erp', 'address': '10.1.0.0/16'}]}"));
         acme.set(node, change);
         assertRefused(reason);
     }
@@ -49,26 +57,43 @@ class TranslationTest {
 
     @Test
     void everyLeafOfTheExampleIsAccountedFor() throws Exception {
-        acme.replace(Enterprise.parse(Files.readString(Path.of("../../yang/aether/2.1.0/examples/enterprise.json")).replace("'", "")
-                .replaceAll("\"endpoint\": \"http[^\"]*", "\"endpoint\": \"mongodb://core/open5gs").replaceAll("DENY-ALL|ALLOW-PUBLIC", "ALLOW-ALL").replace("\"allow\": false", "\"allow\": true")));
+        acme.replace(Enterprise.parse(Files.readString(Path.of("../../yang/aether/2.1.0/examples/enterprise.json"))
+                .replace("'", "")
+                .replaceAll("\"endpoint\": \"http[^\"]*", "\"endpoint\": \"mongodb://core/open5gs")
+                .replaceAll("DENY-ALL|ALLOW-PUBLIC", "ALLOW-ALL")
+                .replace("\"allow\": false", "\"allow\": true")));
         JsonNode json = acme.configuration().json();
 
         assertThat(Translations.translate(new Open5gsTranslation(), json)).isNotEmpty();
         assertThat(Translations.unaccounted(new Open5gsTranslation(), json)).isEmpty();
-        assertThat(remarks(acme.configuration())).extracting(Remark::reason).anyMatch(reason -> reason.contains("needs the keys")).anyMatch(reason -> reason.contains("no PCC rules"));
+        assertThat(remarks(acme.configuration()))
+                .extracting(Remark::reason)
+                .anyMatch(reason -> reason.contains("needs the keys"))
+                .anyMatch(reason -> reason.contains("no PCC rules"));
     }
 
     @Test
     void whatOnlyTheYamlFilesHaveIsListedAndShown() {
-        acme.addSecondSlice("i\\\"ot").add("", "small-cell", "{'small-cell-id': 'hall', 'address': '10.1.0.11', 'tac': '1f'}")
-                .set("/ip-domain/0", "{'dns-primary': '10.0.0.53', 'trimtab-addresses:pool-range': {'first': '10.45.1.1', 'last': '10.45.9.9'}}")
-                .set("/device/0", "{'trimtab-addresses:fixed-address': [{'ip-domain': 'pool', 'address': '10.45.0.5'}, {'ip-domain': 'second', 'address': '10.46.0.5'}]}");
+        acme.addSecondSlice("i\\\"ot")
+                .add("", "small-cell", "{'small-cell-id': 'hall', 'address': '10.1.0.11', 'tac': '1f'}")
+                .set(
+                        "/ip-domain/0",
+                        "{'dns-primary': '10.0.0.53', 'trimtab-addresses:pool-range': {'first': '10.45.1.1', 'last': '10.45.9.9'}}")
+                .set(
+                        "/device/0",
+                        "{'trimtab-addresses:fixed-address': [{'ip-domain': 'pool', 'address': '10.45.0.5'}, {'ip-domain': 'second', 'address': '10.46.0.5'}]}");
 
-        assertThat(Translations.unaccounted(new Open5gsTranslation(), acme.configuration().json())).isEmpty();
+        assertThat(Translations.unaccounted(
+                        new Open5gsTranslation(), acme.configuration().json()))
+                .isEmpty();
         assertThat(remarks(acme.configuration()).stream().map(remark -> remark.status() + " " + remark.path()))
-                .contains("not-sent /site[site-id=lab]/ip-domain[ip-domain-id=pool]/pool-range", "differs /site[site-id=lab]/device[device-id=d1]/fixed-address[ip-domain=second]/address")
+                .contains(
+                        "not-sent /site[site-id=lab]/ip-domain[ip-domain-id=pool]/pool-range",
+                        "differs /site[site-id=lab]/device[device-id=d1]/fixed-address[ip-domain=second]/address")
                 .noneMatch(remark -> remark.contains("fixed-address[ip-domain=pool]"));
-        JsonNode yaml = new Open5gsTranslation().state(ConfigNode.root(acme.configuration().json()), Map.of()).findPath("yaml");
+        JsonNode yaml = new Open5gsTranslation()
+                .state(ConfigNode.root(acme.configuration().json()), Map.of())
+                .findPath("yaml");
         assertThat(yaml.path("amf").asText()).isEqualTo("""
                 amf:
                   tai:

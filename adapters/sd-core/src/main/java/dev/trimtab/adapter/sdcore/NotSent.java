@@ -36,7 +36,7 @@ final class NotSent {
                         "It is the address of a radio controller, not of a core.",
                         "/site/connectivity-service/ran-5g-service")
                 .always("It is for the adapter open5gs.", "/site/connectivity-service/open5gs")
-.always("It says where the shares of slices go.", "/site/small-cell/control-endpoint")
+                .always("It says where the shares of slices go.", "/site/small-cell/control-endpoint")
                 .always("It says where the fabric's part of slices goes.", "/site/fabric")
                 .always("SD-Core knows a cell by its name and tracking area.", "/site/small-cell/address")
                 .always("SD-Core knows a subscriber by the IMSI alone.", "/site/device/imei", "/site/sim-card/iccid")
@@ -77,7 +77,9 @@ final class NotSent {
             return;
         }
         for (ConfigNode device : site.list("device", "device-id")) {
-            device.notSent("trimtab-addresses:fixed-address", "SD-Core has no fixed addresses, and no networks behind devices.");
+            device.notSent(
+                    "trimtab-addresses:fixed-address",
+                    "SD-Core has no fixed addresses, and no networks behind devices.");
         }
         for (ConfigNode domain : site.list("ip-domain", "ip-domain-id")) {
             domain.notSent("trimtab-addresses:pool-range", "SD-Core assigns addresses from the whole subnet.");

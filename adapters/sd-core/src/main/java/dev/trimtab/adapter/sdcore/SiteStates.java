@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
+import dev.trimtab.plugin.aether.v2_1.ImsiFormat;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import org.slf4j.event.Level;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
@@ -23,13 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Does at the endpoints of one system what there is to do, and keeps the ledgers true to it. Not thread-safe; its owner holds a lock.
  */
 final class Driver {
     private static final Logger log = LoggerFactory.getLogger(Driver.class);
-
 
     /** The objects of a larger change are logged at the level debug. */
     private static final int LOGGED_MAX = 1000;
@@ -312,8 +311,8 @@ final class Driver {
             }
         }
         int atOnce = client.readsAtOnce();
-for (int from = 0; from < readable.size(); from += atOnce) {
- compare(ledger, endpoint, readable.subList(from, Math.min(from + atOnce, readable.size())));
+        for (int from = 0; from < readable.size(); from += atOnce) {
+            compare(ledger, endpoint, readable.subList(from, Math.min(from + atOnce, readable.size())));
             pause.run();
         }
         if (!bulk.isEmpty()) {

@@ -1,8 +1,5 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.Map;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
@@ -10,9 +7,12 @@ import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +44,8 @@ final class Endpoints {
         Set<URI> behind = behind(target, wanted);
         require(target, List.of(system));
         require(target, behind);
-        boolean isTold = driver(target).drive(target, system, wanted); // without the system what is behind it needs nothing
+        boolean isTold =
+                driver(target).drive(target, system, wanted); // without the system what is behind it needs nothing
         atEach(behind, endpoint -> driver(target).drive(target, endpoint, wanted));
         return isTold;
     }

@@ -1,18 +1,19 @@
 package dev.trimtab.adapter.kit.objects;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.adapter.kit.internal.Positions;
+import dev.trimtab.model.Path;
 import java.util.ArrayList;
-import java.util.function.BiFunction;
 import java.util.BitSet;
 import java.util.HashMap;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.trimtab.model.Path;
-import dev.trimtab.adapter.kit.internal.Positions;
-import dev.trimtab.adapter.kit.Remark;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
+
 /** The translated entries of the long lists inside one part; see {@link Wanted#addEach}. Never changed. */
 record InnerParts(Map<Path, Entries> lists) {
     static final InnerParts NONE = new InnerParts(Map.of());
@@ -26,17 +27,30 @@ record InnerParts(Map<Path, Entries> lists) {
     }
 
     /** Translates the entries that differ from these, and updates the assembly. */
-    InnerParts follow(List<Wanted.InnerList> wanted, BiFunction<ConfigNode, EntryTranslation, Translated> translate, Assembly assembly) {
+    InnerParts follow(
+            List<Wanted.InnerList> wanted,
+            BiFunction<ConfigNode, EntryTranslation, Translated> translate,
+            Assembly assembly) {
         Map<Path, Entries> gone = new HashMap<>(lists);
         Map<Path, Entries> now = new LinkedHashMap<>();
         for (Wanted.InnerList list : wanted) {
-            now.put(list.path(), follow(Objects.requireNonNullElse(gone.remove(list.path()), Entries.NONE), list, translate, assembly));
+            now.put(
+                    list.path(),
+                    follow(
+                            Objects.requireNonNullElse(gone.remove(list.path()), Entries.NONE),
+                            list,
+                            translate,
+                            assembly));
         }
         new InnerParts(gone).results().forEach(result -> assembly.remove(result.wanted));
         return now.isEmpty() ? NONE : new InnerParts(now);
     }
 
-    private static Entries follow(Entries before, Wanted.InnerList list, BiFunction<ConfigNode, EntryTranslation, Translated> translate, Assembly assembly) {
+    private static Entries follow(
+            Entries before,
+            Wanted.InnerList list,
+            BiFunction<ConfigNode, EntryTranslation, Translated> translate,
+            Assembly assembly) {
         int size = list.entries().size();
         var now = new Entries(new ArrayList<>(size), new ArrayList<>(size), new ArrayList<>(size));
         var positions = new Positions<>(before.nodes);

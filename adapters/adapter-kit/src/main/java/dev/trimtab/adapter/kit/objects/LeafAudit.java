@@ -74,7 +74,7 @@ final class LeafAudit {
         String schema = schemaAbove + "/" + name;
         String reason = omissions.reasonAlways(schema, name);
         if (reason != null) {
-            everywhere.computeIfAbsent(schema, _ -> new Remark(Path.parse(schema), Remark.Status.NOT_NEEDED, reason));
+            everywhere.computeIfAbsent(schema, _ -> omissions.remarkAlways(schema, reason));
             return;
         }
         Path path = above.child(name);

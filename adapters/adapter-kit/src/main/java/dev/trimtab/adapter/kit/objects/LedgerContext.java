@@ -1,12 +1,12 @@
 package dev.trimtab.adapter.kit.objects;
 
-import dev.trimtab.model.TargetId;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,9 @@ final class LedgerContext implements ClientContext {
 
     @Override
     public Optional<TargetId> owner(ObjectKey key) {
-        return ledgers.owner(key).filter(target -> ledgers.of(target).knows(key) && !ledgers.of(target).isGone(key));
+        return ledgers.owner(key)
+                .filter(target ->
+                        ledgers.of(target).knows(key) && !ledgers.of(target).isGone(key));
     }
 
     @Override

@@ -1,12 +1,12 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.HashSet;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.model.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The indexes of the lists that are read in the configurations of one target. Not thread-safe. */
 final class ListIndexes {
@@ -22,9 +22,9 @@ final class ListIndexes {
         ListIndex index = indexes.computeIfAbsent(place, _ -> new ListIndex(parent, name, keys));
         try {
             index.follow(list);
-if (list.size() >= LONG) {
-usedLong.add(place);
-}
+            if (list.size() >= LONG) {
+                usedLong.add(place);
+            }
             return index;
         } catch (MisreadException e) {
             indexes.remove(place);
@@ -35,8 +35,9 @@ usedLong.add(place);
     /** Frees the indexes of lists inside entries, except the long ones that were just used. Those of the outermost lists stay too. */
     void trim() {
         indexes.keySet()
-                .removeIf(place -> !usedLong.contains(place) && place.parent.elements().stream()
-                        .anyMatch(element -> !element.keys().isEmpty()));
+                .removeIf(place -> !usedLong.contains(place)
+                        && place.parent.elements().stream()
+                                .anyMatch(element -> !element.keys().isEmpty()));
         usedLong.clear();
     }
 }

@@ -78,7 +78,8 @@ final class ManagedSystem implements AutoCloseable {
         this.endpoints = new Endpoints(
                 address,
                 ledgers,
-                target -> new Driver(address, client.forTarget(target), ledgers, fence, settings.repeatAfter(), clock, portions),
+                target -> new Driver(
+                        address, client.forTarget(target), ledgers, fence, settings.repeatAfter(), clock, portions),
                 hosts);
         this.writer = new SystemWriter(address, isForgotten, client, ledgers, endpoints, leftBehind);
         this.assignments = new Assignments(address, client, health);
@@ -125,7 +126,8 @@ final class ManagedSystem implements AutoCloseable {
             fence.check(); // a client may send again what a system has forgotten
             return wanted.isEmpty()
                     ? null
-                    : client.forTarget(target).notReady(address, wanted)
+                    : client.forTarget(target)
+                            .notReady(address, wanted)
                             .map(reason -> BackendUnavailableException.unfinished("accepted, not ready yet: " + reason))
                             .orElse(null);
         } catch (BackendException e) {

@@ -353,8 +353,8 @@ public final class ObjectsBackend implements Backend {
                                         .remarks(accepted)));
         Ledger ledger = ledgers.of(target);
         ledger.presentSystems()
-                .forEach(system -> remarks.addAll(
-                        client.forTarget(target).remarks(system, () -> ledger.settled(system), ConfigNode.root(accepted))));
+                .forEach(system -> remarks.addAll(client.forTarget(target)
+                        .remarks(system, () -> ledger.settled(system), ConfigNode.root(accepted))));
         return remarks;
     }
 

@@ -1,9 +1,11 @@
 package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.model.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Omissions {
     private final Map<String, String> always = new HashMap<>();
     private final Map<String, String> unused = new HashMap<>();
+    private final Map<String, Remark> remarks = new ConcurrentHashMap<>();
     private boolean leavesTheRest;
 
     /** These nodes are never sent. A name without a slash stands for every node of that name. */
@@ -39,6 +42,11 @@ public final class Omissions {
 
     @Nullable String reasonAlways(String node, String name) {
         return always.getOrDefault(node, always.get(name));
+    }
+
+    /** One object for all entries of a long list. */
+    Remark remarkAlways(String node, String reason) {
+        return remarks.computeIfAbsent(node, _ -> new Remark(Path.parse(node), Remark.Status.NOT_NEEDED, reason));
     }
 
     @Nullable String reasonUnused(String node) {

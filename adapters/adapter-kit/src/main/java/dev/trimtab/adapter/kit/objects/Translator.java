@@ -186,7 +186,8 @@ final class Translator {
         var reads = new Reads();
         var usage = new Usage();
         ConfigNode configuration = root.noting(reads).using(usage);
-        InnerParts.Translated result = translate(node, (part, wanted) -> translation.translate(configuration, part, wanted), usage);
+        InnerParts.Translated result =
+                translate(node, (part, wanted) -> translation.translate(configuration, part, wanted), usage);
         return new Part(node, reads, result.wanted(), result.remarks(), usage.outside(node.path()));
     }
 

@@ -1,14 +1,14 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.ArrayList;
-import java.util.function.Function;
-import java.util.List;
 import dev.trimtab.model.Path;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Collects what the systems are to hold for a part of a configuration. Not thread-safe. */
 public final class Wanted {

@@ -1,22 +1,24 @@
 package dev.trimtab.adapter.kit.objects;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.HashMap;
-import java.util.stream.IntStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.util.Map;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.Path;
-import java.util.Random;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
 import java.net.URI;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
 class InnerPartsTest {
     private static final ObjectKind LAMP = new ObjectKind(1, "lamp", true);
     private static final URI HUB = URI.create("http://hub");
@@ -28,7 +30,11 @@ class InnerPartsTest {
         @Override
         public void translate(ConfigNode lamp, Wanted wanted) throws UntranslatableException {
             translated.incrementAndGet();
-            wanted.add(new WantedObject(new ObjectKey(LAMP, HUB, lamp.text("label")), HUB, lamp.path(), JsonNodeFactory.instance.objectNode().put("colour", colour)));
+            wanted.add(new WantedObject(
+                    new ObjectKey(LAMP, HUB, lamp.text("label")),
+                    HUB,
+                    lamp.path(),
+                    JsonNodeFactory.instance.objectNode().put("colour", colour)));
         }
     }
 
@@ -48,7 +54,9 @@ class InnerPartsTest {
     @Test
     void onlyTheChangedEntryIsTranslatedAgain() {
         var translator = new Translator(rooms);
-        List<JsonNode> lamps = IntStream.range(0, 100).mapToObj(i -> lamp("l" + i, "l" + i)).collect(Collectors.toCollection(ArrayList::new));
+        List<JsonNode> lamps = IntStream.range(0, 100)
+                .mapToObj(i -> lamp("l" + i, "l" + i))
+                .collect(Collectors.toCollection(ArrayList::new));
         translator.translate(house(List.of(room("hall", "red", lamps))));
 
         lamps.set(7, lamp("l7", "seven"));
@@ -75,8 +83,17 @@ class InnerPartsTest {
             }
             switch (random.nextInt(30)) {
                 case 0 -> all.remove("r" + room);
-                case 1 -> all.put("r" + room, room("r" + room, "red", lamps.get(room).values()).without("colour"));
-                default -> all.put("r" + room, room("r" + room, random.nextInt(20) == 0 ? "blue" : "red", lamps.get(room).values()));
+                case 1 ->
+                    all.put(
+                            "r" + room,
+                            room("r" + room, "red", lamps.get(room).values()).without("colour"));
+                default ->
+                    all.put(
+                            "r" + room,
+                            room(
+                                    "r" + room,
+                                    random.nextInt(20) == 0 ? "blue" : "red",
+                                    lamps.get(room).values()));
             }
             JsonNode house = house(all.values());
 
@@ -84,15 +101,18 @@ class InnerPartsTest {
             SystemContent fresh = new Translator(rooms).translate(house).getOrDefault(HUB, SystemContent.NOTHING);
             assertThat(now.objects()).isEqualTo(fresh.objects());
             assertThat(now.violations()).containsExactlyInAnyOrderElementsOf(fresh.violations());
-            assertThat(translator.remarks(house)).containsExactlyInAnyOrderElementsOf(Translations.remarks(rooms, house));
+            assertThat(translator.remarks(house))
+                    .containsExactlyInAnyOrderElementsOf(Translations.remarks(rooms, house));
         }
     }
 
     @Test
     void unreadLeafOfAnEntryIsReported() {
-        JsonNode house = house(List.of(room("hall", "red", List.of(lamp("a", "a").put("watt", 5)))));
+        JsonNode house =
+                house(List.of(room("hall", "red", List.of(lamp("a", "a").put("watt", 5)))));
 
-        assertThat(Translations.unaccounted(rooms, house)).containsExactly(Path.parse("/room[name=hall]/lamp[name=a]/watt"));
+        assertThat(Translations.unaccounted(rooms, house))
+                .containsExactly(Path.parse("/room[name=hall]/lamp[name=a]/watt"));
     }
 
     private static ObjectNode lamp(String name, String label) {
@@ -100,7 +120,8 @@ class InnerPartsTest {
     }
 
     private static ObjectNode room(String name, String colour, Collection<JsonNode> lamps) {
-        ObjectNode room = JsonNodeFactory.instance.objectNode().put("name", name).put("colour", colour);
+        ObjectNode room =
+                JsonNodeFactory.instance.objectNode().put("name", name).put("colour", colour);
         room.putArray("lamp").addAll(lamps);
         return room;
     }

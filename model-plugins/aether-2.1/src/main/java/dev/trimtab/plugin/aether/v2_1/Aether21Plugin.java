@@ -28,8 +28,8 @@ public final class Aether21Plugin implements ModelPlugin {
                             "onf-template",
                             "onf-traffic-class",
                             "trimtab-addresses",
-"trimtab-aether",
-"trimtab-open5gs",
+                            "trimtab-aether",
+                            "trimtab-open5gs",
                             "trimtab-sim-cards",
                             "trimtab-slicing",
                             "trimtab-subscribers")
@@ -51,10 +51,14 @@ public final class Aether21Plugin implements ModelPlugin {
     @Override
     public Map<Path, Set<Path>> contextPaths() {
         return Map.of(
-                RadioShares.PATH, Set.of(SiteChanges.ofSameSite(RadioShares.PATH)),
-                FabricClassifiers.PATH, Set.of(SiteChanges.ofSameSite(FabricClassifiers.PATH)),
-PoolRanges.RANGE, Set.of(SiteChanges.ofSameSite(PoolRanges.FIXED)),
-PoolRanges.FIXED, Set.of(SiteChanges.ofSameSite(PoolRanges.RANGE)));
+                RadioShares.PATH,
+                Set.of(SiteChanges.ofSameSite(RadioShares.PATH)),
+                FabricClassifiers.PATH,
+                Set.of(SiteChanges.ofSameSite(FabricClassifiers.PATH)),
+                PoolRanges.RANGE,
+                Set.of(SiteChanges.ofSameSite(PoolRanges.FIXED)),
+                PoolRanges.FIXED,
+                Set.of(SiteChanges.ofSameSite(PoolRanges.RANGE)));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package dev.trimtab.plugin.aether.v2_1;
 
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What the IMSIs of a site look like.

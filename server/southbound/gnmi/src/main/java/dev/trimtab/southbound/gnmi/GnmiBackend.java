@@ -1,6 +1,8 @@
 package dev.trimtab.southbound.gnmi;
 
 import com.google.protobuf.Timestamp;
+import dev.trimtab.adapter.kit.Forecast;
+import dev.trimtab.api.feature.Features;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.port.action.ActionCall;
@@ -12,6 +14,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
+import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
@@ -27,9 +30,11 @@ import dev.trimtab.proto.v1.EffectsRequest;
 import dev.trimtab.proto.v1.PreviewRequest;
 import dev.trimtab.proto.v1.Release;
 import dev.trimtab.proto.v1.Reminder;
+import dev.trimtab.proto.v1.StateOnly;
 import dev.trimtab.proto.v1.Transaction;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.Backend.SystemEffect;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
@@ -406,10 +411,12 @@ final class GnmiBackend implements Backend {
         List<Subscription> subscriptions = parts.stream()
                 .map(part -> mode(path).setPath(values.paths().encode(part)).build())
                 .toList();
+        List<Extension> extensions =
+                features.hasPreview() ? List.of(SetExtension.of(StateOnly.getDefaultInstance())) : List.of();
         if (!parts.isEmpty()) {
-            connection.report(
-                    channel -> new Reports(values, path, subscriptions, follower, () -> connection.reportEnded(channel))
-                            .begin(channel));
+            connection.report(channel -> new Reports(
+                            values, path, subscriptions, extensions, follower, () -> connection.reportEnded(channel))
+                    .begin(channel));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.trimtab.proto.gnmi.SubscribeRequest;
 import dev.trimtab.proto.gnmi.SubscribeResponse;
 import dev.trimtab.proto.gnmi.Subscription;
 import dev.trimtab.proto.gnmi.SubscriptionList;
+import dev.trimtab.proto.gnmi.ext.Extension;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.ReportListener;
@@ -37,6 +38,7 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
     private final DeviceValues values;
     private final Path path;
     private final List<Subscription> parts;
+    private final List<Extension> extensions;
     private final ReportListener follower;
     private final Runnable onEnd;
     private final boolean namesOrigin;
@@ -46,14 +48,21 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
     private boolean replaced;
 
     /** @param parts what to ask for in the place of {@code path} */
-    Reports(DeviceValues values, Path path, List<Subscription> parts, ReportListener follower, Runnable onEnd) {
-        this(values, path, parts, follower, onEnd, false);
+    Reports(
+            DeviceValues values,
+            Path path,
+            List<Subscription> parts,
+            List<Extension> extensions,
+            ReportListener follower,
+            Runnable onEnd) {
+        this(values, path, parts, extensions, follower, onEnd, false);
     }
 
     private Reports(
             DeviceValues values,
             Path path,
             List<Subscription> parts,
+            List<Extension> extensions,
             ReportListener follower,
             Runnable onEnd,
             boolean namesOrigin) {
@@ -61,6 +70,7 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
         this.target = values.paths().target();
         this.path = path;
         this.parts = parts;
+        this.extensions = extensions;
         this.follower = follower;
         this.onEnd = onEnd;
         this.namesOrigin = namesOrigin;
@@ -79,7 +89,10 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
         list.addAllSubscription(parts);
         gNMIGrpc.newStub(on)
                 .subscribe(this)
-                .onNext(SubscribeRequest.newBuilder().setSubscribe(list).build());
+                .onNext(SubscribeRequest.newBuilder()
+                        .setSubscribe(list)
+                        .addAllExtension(extensions)
+                        .build());
     }
 
     @Override
@@ -100,7 +113,7 @@ final class Reports implements ClientResponseObserver<SubscribeRequest, Subscrib
             // Some devices find nothing where the origin is left out, though that means the same.
             replaced = true;
             requireNonNull(request).cancel("asked again with an origin", null);
-            new Reports(values, path, parts, follower, onEnd, true).begin(requireNonNull(channel));
+            new Reports(values, path, parts, extensions, follower, onEnd, true).begin(requireNonNull(channel));
             return;
         }
         requireNonNull(request).request(1);
