@@ -1,8 +1,6 @@
 package dev.trimtab.southbound.gnmi;
 
 import com.google.protobuf.Timestamp;
-import dev.trimtab.adapter.kit.Forecast;
-import dev.trimtab.api.feature.Features;
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.port.action.ActionCall;
@@ -14,7 +12,6 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
 import dev.trimtab.proto.gnmi.CapabilityResponse;
-import dev.trimtab.proto.gnmi.Encoding;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.SetRequest;
 import dev.trimtab.proto.gnmi.SetResponse;
@@ -34,7 +31,6 @@ import dev.trimtab.proto.v1.StateOnly;
 import dev.trimtab.proto.v1.Transaction;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
-import dev.trimtab.southbound.backend.Backend.SystemEffect;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
