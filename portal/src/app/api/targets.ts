@@ -79,6 +79,12 @@ export class Targets {
     return (await this.http.get(url('/api/v1/version'), undefined, signal)).adapters.map(({ name }) => name);
   }
 
+  /** Those that a target has after the caller's changes; none for somebody who may not read its settings. */
+  async adaptersOf(name: string): Promise<string[]> {
+    const { connection, backend = [] } = await this.http.get(url('/api/v1/targets/{target}', { target: name }), this.basket.view());
+    return [connection, ...backend].map(one => one?.['adapter']).filter(adapter => typeof adapter === 'string');
+  }
+
   drift(name: string, signal?: AbortSignal): Promise<Drift> {
     return this.http.get(url('/api/v1/targets/{target}/drift', { target: name }), undefined, signal);
   }

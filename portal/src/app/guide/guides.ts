@@ -3,6 +3,7 @@ import { Operation } from '../api/change-sets';
 import { Configurations } from '../api/configurations';
 import { Problem, Violation } from '../api/problem';
 import { Schemas } from '../api/schemas';
+import { Targets } from '../api/targets';
 import { Transactions } from '../api/transactions';
 import { Basket } from '../api/basket';
 import { Mistake } from '../form/mistakes';
@@ -12,12 +13,14 @@ import {
   allocating,
   Answers,
   answersOfKeys,
+  dependsOnAdapter,
   entriesOf,
+  fitted,
   holderOf,
-  hostOf,
   isAsked,
   leavesOf,
   Made,
+  mismatch,
   NAMES_MAX,
   namesIn,
   namesOf,
@@ -68,6 +71,7 @@ export interface Outcome {
 export class Guides {
   private readonly schemas = inject(Schemas);
   private readonly configurations = inject(Configurations);
+  private readonly targets = inject(Targets);
   private readonly transactions = inject(Transactions);
   private readonly lists = inject(AllowLists);
   private readonly hinted = inject(Hinted);
@@ -75,8 +79,9 @@ export class Guides {
   private readonly basket = inject(Basket);
 
   async prepare(target: string, list: Path): Promise<Prepared> {
-    const guide = (await this.schemas.at(target, list))['x-hint']?.guide;
-    if (!guide) throw Problem.local(`${schemaPath(list)} has no guide.`);
+    const general = (await this.schemas.at(target, list))['x-hint']?.guide;
+    if (!general) throw Problem.local(`${schemaPath(list)} has no guide.`);
+    const guide = dependsOnAdapter(general) ? fitted(general, await this.targets.adaptersOf(target)) : general;
     const parent = list.slice(0, -1);
     const leaves = new Map(
       await Promise.all(leavesOf(guide).map(async ({ path }) => [path, await this.leaf(target, placeOf(path, parent))] as const)),
@@ -213,8 +218,8 @@ export class Guides {
       if (answer && answer !== question.default && lacking) {
         return [{ key: lacking, message: `Fill this in, or clear \u201c${field.schema.title}\u201d.` }];
       }
-      if (answer && question.host && (!hostOf(answer) || !answer.startsWith('http')))
-        return [{ key, message: 'Write a URL that begins with http:// or https://.' }];
+      const message = mismatch(question, answer);
+      if (message) return [{ key, message }];
       if (!answer || !question['entry-of']) return [];
       const name = field.schema['x-yang-leafref']!;
       const entry = entryOf(placeOf(question['entry-of'], parent), [name], { [name]: answer });

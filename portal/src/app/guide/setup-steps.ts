@@ -51,7 +51,7 @@ interface Step {
           }
         </tt-guide-form>
       } @else if (current(); as step) {
-        <tt-target-step [model]="model()" [kind]="step.name" [adapter]="setup.adapter" />
+        <tt-target-step [model]="model()" [kind]="step.name" [adapter]="setup.adapter" [choice]="setup.choice" />
       } @else {
         <div class="card row">
           <span class="grow">All steps are done.</span>
@@ -94,7 +94,7 @@ export class SetupSteps {
           guide: { list: formatPath(list), title, description },
         });
       }
-      return { target, steps, adapter: root['x-hint']?.adapter };
+      return { target, steps, adapter: root['x-hint']?.adapter, choice: root['x-hint']?.['adapter-choice'] };
     },
   });
   protected readonly shown = latest(this.found);

@@ -1,10 +1,11 @@
-import { afterNextRender, Component, computed, inject, input, signal } from '@angular/core';
+import { afterNextRender, Component, computed, inject, input, linkedSignal, signal } from '@angular/core';
 import { form, FormField, FormRoot, pattern, required } from '@angular/forms/signals';
 import { ModelId } from '../api/schemas';
 import { SYSTEM, TARGET_NAME, TARGETS, Targets } from '../api/targets';
 import { Basket } from '../api/basket';
 import { inSentence } from '../model/names';
 import { entryOf, formatPath } from '../model/path';
+import { AdapterChoice } from '../model/schema';
 import { Attempt } from '../ui/attempt';
 import { ProblemNote } from '../ui/problem-note';
 
@@ -25,6 +26,17 @@ import { ProblemNote } from '../ui/problem-note';
           }
         }
         <p class="soft small">Small letters, digits, dots and hyphens, such as acme. Programs use it too, and it stays.</p>
+        @if (choice(); as choice) {
+          <fieldset>
+            <legend>{{ choice.title }}</legend>
+            @for (option of choice.option; track option.adapter) {
+              <label>
+                <input type="radio" name="adapter" [checked]="option.adapter === chosen()" (change)="chosen.set(option.adapter)" />
+                {{ option.title }}
+              </label>
+            }
+          </fieldset>
+        }
       </div>
       @if (attempt.failure(); as error) {
         <tt-problem [error]="error" />
@@ -45,11 +57,27 @@ import { ProblemNote } from '../ui/problem-note';
       display: grid;
       gap: 4px;
     }
-    label {
+    .card > label,
+    legend {
+      padding: 0;
       font-weight: 550;
     }
-    input {
+    .input {
       max-width: 400px;
+    }
+    fieldset {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 0 24px;
+      margin: 12px 0 0;
+      padding: 0;
+      border: 0;
+    }
+    fieldset label {
+      display: flex;
+      align-items: center;
+      gap: 8px;
+      min-height: 32px;
     }
     button {
       justify-self: end;
@@ -63,7 +91,11 @@ export class TargetStep {
   /** What a target of the model is called. */
   readonly kind = input.required<string>();
   readonly adapter = input<string>();
+  readonly choice = input<AdapterChoice>();
 
+  /** A text, so that the same hints, when they are read again, leave the choice alone. */
+  private readonly first = computed(() => this.choice()?.option[0].adapter ?? this.adapter());
+  protected readonly chosen = linkedSignal(this.first);
   protected readonly one = computed(() => inSentence(this.kind()));
   protected readonly attempt = new Attempt();
   /** The field has the focus from the start: leaving it empty is no mistake yet. */
@@ -82,7 +114,7 @@ export class TargetStep {
   }
 
   private async add(name: string): Promise<void> {
-    const [{ model, version }, adapter] = [this.model(), this.adapter()];
+    const [{ model, version }, adapter] = [this.model(), this.chosen()];
     const value = { model, version, ...(adapter ? { connection: { adapter } } : {}) };
     await this.attempt.run(async () => {
       await this.targets.requireFree(name);

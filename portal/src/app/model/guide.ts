@@ -26,7 +26,8 @@ export interface Allocation {
 export const NAMES_MAX = 64;
 
 const ANSWER = /\{([a-z][a-z0-9-]*)\}/g;
-const PORTS: Record<string, number> = { http: 80, https: 443, oci: 443 };
+const PORTS: Record<string, number> = { http: 80, https: 443, oci: 443, mongodb: 27017 };
+const WEB_URL = { pattern: 'https?://.+', message: 'Write a URL that begins with http:// or https://.' };
 
 export function namesIn(text: string): string[] {
   return [...text.matchAll(ANSWER)].map(([, name]) => name);
@@ -59,6 +60,25 @@ export function leavesOf(guide: Guide): { path: string; value: string; question?
 export function isAsked(question: Question, answers: Answers): boolean {
   const [name, value] = question['only-if']?.split('=') ?? [];
   return !name || (value === undefined ? !!answers[name] : (answers[name] ?? '') === value);
+}
+
+export function dependsOnAdapter(guide: Guide): boolean {
+  return guide.question.some(question => question['only-for'] ?? question['for-adapter']);
+}
+
+/** The guide for a target with these adapters. Where none is known it stays as it is, and fits all. */
+export function fitted(guide: Guide, adapters: string[]): Guide {
+  if (!adapters.length) return guide;
+  const question = guide.question
+    .filter(one => !one['only-for'] || adapters.includes(one['only-for']))
+    .map(one => ({ ...one, ...one['for-adapter']?.find(({ adapter }) => adapters.includes(adapter)) }));
+  return { ...guide, question };
+}
+
+/** What to say to an answer that has not the form that its question wants. */
+export function mismatch({ host, match = host ? WEB_URL : undefined }: Question, answer: string): string | undefined {
+  if (!answer || !match) return undefined;
+  return new RegExp(`^(?:${match.pattern})$`).test(answer) && (!host || hostOf(answer)) ? undefined : match.message;
 }
 
 /** The names in the answer to a question that takes several. */
@@ -140,8 +160,9 @@ export function allocating(target: string, leaf: Path, length?: number): Operati
 
 /** Host and port of a URL, as an allow-list has them; nothing for any other text. */
 export function hostOf(text: string): string | undefined {
-  const [, scheme, rest] = text.match(/^(https?|oci):\/\/(.*)/) ?? [];
-  const plain = `${scheme === 'http' ? 'http' : 'https'}://${rest}`;
-  const url = scheme && URL.canParse(plain) ? new URL(plain) : undefined;
-  return url && `${url.hostname}:${url.port || PORTS[scheme]}`;
+  const [, scheme = '', rest] = text.match(/^([a-z]+):\/\/(.*)/) ?? [];
+  if (!Object.hasOwn(PORTS, scheme) || !URL.canParse(`http://${rest}`)) return undefined;
+  // Each of the two drops its own default port.
+  const [plain, secure] = [new URL(`http://${rest}`), new URL(`https://${rest}`)];
+  return `${plain.hostname}:${plain.port || secure.port || PORTS[scheme]}`;
 }

@@ -45,7 +45,10 @@ export interface Question {
   default?: string;
   'not-in'?: string;
   required?: boolean;
+  match?: { pattern: string; message: string };
   'only-if'?: string;
+  'only-for'?: string;
+  'for-adapter'?: ({ adapter: string } & Pick<Question, 'description' | 'required' | 'match'>)[];
   several?: boolean;
   guided?: boolean;
   host?: boolean;
@@ -57,6 +60,12 @@ export interface Guide {
   description?: string;
   question: Question[];
   set?: { path: string; value: string }[];
+}
+
+/** The adapters that a new target can get. */
+export interface AdapterChoice {
+  title: string;
+  option: { adapter: string; title: string }[];
 }
 
 /** Which nodes of a model a path may name. */
@@ -90,6 +99,7 @@ export interface Hint {
   /** Of the root: the lists whose guides lead through an empty target, and the adapter that it gets. */
   setup?: string[];
   adapter?: string;
+  'adapter-choice'?: AdapterChoice;
   purpose?: string;
   /** These are of a leaf; `trimtab-guides.yang` describes them. */
   pick?: 'offered' | 'target' | 'model' | 'version' | 'adapter' | 'role' | 'user' | 'group' | 'credentials' | 'supplied' | PathKind;

@@ -143,6 +143,11 @@ export function shown(value: unknown, schema: Schema): string {
   return schema['x-hint']?.['units-of'] ? boundText(text, schema['x-yang-units']) : withUnit(text, schema['x-yang-units'], isState(schema));
 }
 
+/** Whether it is a text of several lines, in which breaks and indentation may mean something. */
+export function hasLines(value: unknown): boolean {
+  return typeof value === 'string' && value.trim().includes('\n');
+}
+
 const TIME = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
 
 /** A text of the server with its times in the reader's zone, and its bit rates in large units. */

@@ -2,10 +2,10 @@ import { Component, computed, input } from '@angular/core';
 import { Path } from '../model/path';
 import { referenced } from '../model/references';
 import { Schema } from '../model/schema';
-import { shown } from '../model/values';
+import { hasLines, shown } from '../model/values';
 import { PlaceLink } from './place-link';
 
-/** A value as people read it: with its unit, softer where it is the default, and as a link where it refers to something. */
+/** A value as people read it: with its unit, softer where it is the default, as a link where it refers to something, and with its lines. */
 @Component({
   selector: 'tt-value',
   imports: [PlaceLink],
@@ -14,11 +14,14 @@ import { PlaceLink } from './place-link';
       @if (!$first) {<span>, </span>}
       @if (item.path) {
         <tt-place-link [target]="target()" [path]="item.path">{{ item.text }}</tt-place-link>
+      } @else if (item.hasLines) {
+        <pre>{{ item.text }}</pre>
       } @else {
         <span [class.soft]="isDefault()" [title]="isDefault() ? 'The default' : ''">{{ item.text }}</span>
       }
     }
   `,
+  styles: 'pre { margin: 0; }',
 })
 export class Value {
   readonly value = input.required<unknown>();
@@ -38,6 +41,7 @@ export class Value {
     const leafref = one['x-yang-leafref'] ?? schema['x-yang-leafref'];
     return (isMany ? value : [value]).map(item => ({
       text: shown(item, one),
+      hasLines: hasLines(item),
       path: leafref ? referenced(leafref, this.path(), this.key(), String(item)) : undefined,
     }));
   });

@@ -4,6 +4,7 @@ import { Part, valueAt } from '../../model/fields';
 import { brief, label, titleOf } from '../../model/names';
 import { descend, Path } from '../../model/path';
 import { isState } from '../../model/schema';
+import { hasLines } from '../../model/values';
 import { SetBy } from '../../ui/set-by';
 import { Value } from '../../ui/value';
 import { OwnerMark } from '../../ui/owner';
@@ -20,7 +21,7 @@ import { OwnerMark } from '../../ui/owner';
           <dt [title]="about(line.field.schema.description)">
             <button type="button" [attr.aria-expanded]="asked() === line.field.key" (click)="ask(line.field.key)">{{ title(line.field.name, line.field.schema) }}</button>
           </dt>
-          <dd><tt-value [value]="line.value" [schema]="line.field.schema" [target]="target()" [path]="path()" [key]="line.field.key" />@if (!isState(line.field.schema)) {<tt-owner [target]="target()" [path]="line.path" />}</dd>
+          <dd [class.lines]="hasLines(line.value)"><tt-value [value]="line.value" [schema]="line.field.schema" [target]="target()" [path]="path()" [key]="line.field.key" />@if (!isState(line.field.schema)) {<tt-owner [target]="target()" [path]="line.path" />}</dd>
           @if (asked() === line.field.key) { <dd class="set-by"><tt-set-by [target]="target()" [path]="line.path" /></dd> }
         }
       </dl>
@@ -33,6 +34,7 @@ import { OwnerMark } from '../../ui/owner';
     dd { overflow-wrap: anywhere; }
     dt button { padding: 0; border: 0; background: none; color: var(--soft); font: inherit; text-align: left; cursor: pointer; }
     dt button:hover { text-decoration: underline dotted; text-underline-offset: 3px; }
+    .lines { grid-column: 1 / -1; margin-bottom: 6px; padding: 8px 12px; border-left: 2px solid var(--line-strong); }
     .set-by { grid-column: 1 / -1; margin-bottom: 4px; }
   `,
   host: { class: 'card' },
@@ -52,6 +54,7 @@ export class PartCard {
   protected readonly title = titleOf;
   protected readonly about = brief;
   protected readonly isState = isState;
+  protected readonly hasLines = hasLines;
 
   protected ask(key: string): void {
     this.asked.update(asked => (asked === key ? '' : key));

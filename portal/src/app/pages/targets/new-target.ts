@@ -58,7 +58,7 @@ export class NewTarget {
   });
   protected readonly setups = resource({ loader: ({ abortSignal }) => this.known.all(abortSignal).catch(() => []) });
   /** The adapter that the hints of the chosen model name. */
-  protected readonly offered = signal('');
+  protected readonly offered = signal<string[]>([]);
   protected readonly attempt = new Attempt();
   protected readonly models = resource({
     loader: async ({ abortSignal }) => (await this.api.list(abortSignal)).filter(model => model.name !== SYSTEM).reverse(),
@@ -93,9 +93,10 @@ export class NewTarget {
     const [model, version] = chosen.split(' ');
     const root = chosen ? await this.schemas.get({ model, version }, '/').catch(() => undefined) : undefined;
     if (chosen !== this.value().model) return;
-    this.offered.set(root?.['x-hint']?.adapter ?? '');
+    const { adapter, 'adapter-choice': choice } = root?.['x-hint'] ?? {};
+    this.offered.set([adapter ?? [], choice?.option.map(one => one.adapter) ?? []].flat());
     const { address, hosts } = this.value();
-    if (!address && !hosts && !this.target.adapter().dirty()) this.value.update(value => ({ ...value, adapter: this.offered() }));
+    if (!address && !hosts && !this.target.adapter().dirty()) this.value.update(value => ({ ...value, adapter: this.offered()[0] ?? '' }));
   }
 
   private async takeModel(from: string): Promise<void> {
