@@ -53,6 +53,8 @@ it(`leads from an empty server to a phone that attaches in ${CLICKS_MAX} clicks`
   await press(page, 'Next');
 
   await step(page, 'Set up a site');
+  await page.getByText('The configuration API of SD-Core').waitFor();
+  assert.equal(await page.getByText('Open5GS').count(), 0);
   await answer(page, { 'Name of the site': 'berlin', 'Address of the core': core.at, 'Country code': '208' });
   await page.reload(); // the step and its answers stay
   await answer(page, { 'Network code': '93', 'Address of the base station': '10.1.0.11' });

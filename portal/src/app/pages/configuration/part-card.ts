@@ -37,7 +37,7 @@ import { OwnerMark } from '../../ui/owner';
     .lines { grid-column: 1 / -1; margin-bottom: 6px; padding: 8px 12px; border-left: 2px solid var(--line-strong); }
     .set-by { grid-column: 1 / -1; margin-bottom: 4px; }
   `,
-  host: { class: 'card' },
+  host: { class: 'card', '[class.wide]': 'isWide()' },
 })
 export class PartCard {
   readonly part = input.required<Part>();
@@ -49,6 +49,7 @@ export class PartCard {
       .fields.map(field => ({ field, value: valueAt(this.node(), field.key), path: descend(this.path(), field.key) }))
       .filter(line => line.value !== undefined),
   );
+  protected readonly isWide = computed(() => this.lines().some(({ value }) => hasLines(value)));
   /** The value of which somebody wants to know who set it. */
   protected readonly asked = signal('');
   protected readonly title = titleOf;
