@@ -20,10 +20,13 @@ async function deafHost() {
   return `127.0.0.1:${socket.localPort}`;
 }
 
-before(async () => {
-  await once(holder.listen(0, '127.0.0.1'), 'listening');
-  [portal, database, amf, smf] = await Promise.all([Portal.another(''), deafHost(), deafHost(), deafHost()]);
-}, { timeout: 180_000 });
+before(
+  async () => {
+    await once(holder.listen(0, '127.0.0.1'), 'listening');
+    [portal, database, amf, smf] = await Promise.all([Portal.another(''), deafHost(), deafHost(), deafHost()]);
+  },
+  { timeout: 180_000 },
+);
 afterEach(() => portal.leave());
 after(async () => {
   await portal?.stop();
@@ -66,8 +69,14 @@ it('asks for the core once, and allows its database, metrics and credentials', a
   await page.getByRole('combobox', { name: 'Credentials of the database' }).fill('mongo');
   await page.getByRole('option', { name: 'New credentials' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel(/username/).first().fill('trimtab');
-  await dialog.getByLabel(/password/).first().fill('not a real one');
+  await dialog
+    .getByLabel(/username/)
+    .first()
+    .fill('trimtab');
+  await dialog
+    .getByLabel(/password/)
+    .first()
+    .fill('not a real one');
   await press(dialog, 'Add and choose');
   await dialog.waitFor({ state: 'detached' });
   await answer(page, { 'Database of the user': 'admin' });
