@@ -38,6 +38,6 @@ export class Devices {
     const place = url('/api/v1/targets/{target}/import', { target });
     const { foreign } = await this.http.get(place);
     await this.http.send('POST', place);
-    return foreign.map(one => `Left on the device: ${one.path}: ${one.message}`);
+    return foreign.map(one => `Not imported: ${one.path}: ${one.message}`);
   }
 }

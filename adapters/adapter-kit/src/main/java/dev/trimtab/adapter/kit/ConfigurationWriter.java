@@ -138,7 +138,7 @@ final class ConfigurationWriter {
         return new Written(list, json, entries, inner);
     }
 
-    /** Writes an entry with only the first entry of each long list, which keeps the order of members, and then puts those lists in. */
+    /** Writes the {@link #stub} of an entry, which keeps the order of its members, and then puts the long lists in. */
     private JsonNode entry(
             Instance at, MapEntryNode entry, Map<PathArgument, Map<PathArgument, Written>> inner, Existence existence) {
         Map<PathArgument, Written> before = Objects.requireNonNullElse(inner.remove(entry.name()), Map.of());
@@ -147,12 +147,7 @@ final class ConfigurationWriter {
         if (lists.isEmpty()) {
             return value(new Match(at, entry), existence);
         }
-        var stub = ImmutableNodes.builderFactory().newMapEntryBuilder(entry);
-        lists.forEach(list -> stub.withChild(ImmutableNodes.newSystemMapBuilder()
-                .withNodeIdentifier(list.name())
-                .withChild(list.body().iterator().next())
-                .build()));
-        var json = (ObjectNode) value(new Match(at, stub.build()), existence);
+        var json = (ObjectNode) value(new Match(at, stub(entry)), existence);
         for (MapNode list : lists) {
             SchemaNode schema = Objects.requireNonNull(schema(at, list));
             var instance = new Instance(
@@ -168,6 +163,13 @@ final class ConfigurationWriter {
             json.set(schema.module().equals(at.schema().module()) ? schema.name() : schema.qualifiedName(), now.json);
         }
         return json;
+    }
+
+    /** An entry with only the first entry of each long list. */
+    private static MapEntryNode stub(MapEntryNode entry) {
+        var stub = ImmutableNodes.builderFactory().newMapEntryBuilder(entry);
+        longLists(entry).forEach(list -> stub.withChild(ImmutableNodes.newSystemMapBuilder().withNodeIdentifier(list.name()).withChild(stub(list.body().iterator().next())).build()));
+        return stub.build();
     }
 
     /** The lists directly in an entry that are long, or have a long one in them. */

@@ -31,11 +31,14 @@ final class SubscriberBatch implements Batch {
     private final Open5gsClient.Shared shared;
     private final URI address;
     private final Consumer<List<Path>> onSuspended;
-    private final Map<String, WantedObject> puts = new LinkedHashMap<>();
-    private final Set<String> releases = new HashSet<>();
+    private final Map<String, Put> puts = new LinkedHashMap<>();
+    
     private final Set<String> deletes = new LinkedHashSet<>();
     private final List<Path> suspended = new ArrayList<>();
     private boolean hasConnection;
+
+    /** @param isRelease whether it only gives an adopted document its earlier settings back */
+    private record Put(Subscriber subscriber, Path card, boolean isRelease) {}
 
     /** @param onSuspended gets the cards that have lost their service, after the commit */
     SubscriberBatch(TargetClient client, Open5gsClient.Shared shared, URI address, Consumer<List<Path>> onSuspended) {
@@ -48,7 +51,7 @@ final class SubscriberBatch implements Batch {
     @Override
     public void put(WantedObject object, boolean isKnown) {
         if (Open5gsClient.isSubscriber(object)) {
-            puts.put(object.key().name(), object);
+            puts.put(object.key().name(), new Put(Subscriber.of(object.body()), object.origin(), false));
         } else {
             hasConnection = true;
         }
@@ -56,10 +59,7 @@ final class SubscriberBatch implements Batch {
 
     @Override
     public void release(ObjectKey key, Optional<WantedObject> original) {
-        original.ifPresent(object -> {
-            puts.put(key.name(), object);
-            releases.add(key.name());
-        });
+        original.ifPresent(object -> puts.put(key.name(), new Put(Subscriber.of(object.body()), object.origin(), true)));
     }
 
     /** A site that names its database by another address keeps its subscribers. */
@@ -96,7 +96,11 @@ final class SubscriberBatch implements Batch {
     }
 
     private Subscriber wanted(String imsi) {
-        return Subscriber.of(Objects.requireNonNull(puts.get(imsi)).body());
+        return putOf(imsi).subscriber;
+    }
+
+    private Put putOf(String imsi) {
+        return Objects.requireNonNull(puts.get(imsi));
     }
 
     /** The model keeps the addresses of one site apart. Other sites, other targets and foreign subscribers may share the database. */
@@ -158,7 +162,7 @@ final class SubscriberBatch implements Batch {
             }
             if (found.exists()) {
                 update(found, wanted).ifPresent(updates::add);
-            } else if (!releases.contains(found.imsi())) {
+            } else if (!putOf(found.imsi()).isRelease) {
                 missing.add(found.imsi());
             }
         }
@@ -173,12 +177,12 @@ final class SubscriberBatch implements Batch {
             throws BackendException {
         Optional<Subscriber> accepted = accepted(found.imsi());
         boolean isRepair =
-                accepted.filter(before -> before.body().equals(wanted.body())).isPresent();
+                accepted.filter(before -> before.isHeldBy(wanted) && wanted.isHeldBy(before)).isPresent();
         Subscriber held;
         try {
             held = found.read();
         } catch (SubscriberDocument.UnreadableException e) {
-            if (isRepair || releases.contains(found.imsi())) {
+            if (isRepair || putOf(found.imsi()).isRelease) {
                 return Optional.empty(); // it is an alarm, and holds up no other subscriber
             }
             throw new BackendRefusedException(found.describe(e));
@@ -190,7 +194,7 @@ final class SubscriberBatch implements Batch {
             throw awaitingKeys();
         }
         if (wanted.isSuspended() && !held.isSuspended()) {
-            suspended.add(Objects.requireNonNull(puts.get(found.imsi())).origin());
+            suspended.add(putOf(found.imsi()).card);
         }
         return DocumentWrites.update(
                 found,

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.codec.SetExtension;
+import dev.trimtab.proto.v1.StateOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -63,6 +65,15 @@ class ReportsTest {
         adapter.close();
         core.close();
         userPlane.close();
+    }
+
+    @Test
+    void subscriptionMayLeaveOutTheConfiguration() {
+        Followed state = client.follow("/site", Mode.STREAM, SetExtension.of(StateOnly.getDefaultInstance()));
+
+        await().until(() -> site.isSynced() && state.isSynced() && state.leaves().keySet().stream().anyMatch(leaf -> leaf.endsWith("/readiness/ready")));
+        assertThat(site.leaves().keySet()).anyMatch(leaf -> leaf.endsWith("/imsi"));
+        assertThat(state.leaves().keySet()).noneMatch(leaf -> leaf.matches(".*/sim-card.*/imsi"));
     }
 
     @Test

@@ -11,9 +11,14 @@ import java.util.Set;
 /** The indexes of the lists that are read in the configurations of one target. Not thread-safe. */
 final class ListIndexes {
     private static final int LONG = 64;
+    private static final int ROUNDS_KEPT = 16;
 
     private final Map<Place, ListIndex> indexes = new HashMap<>();
-    private final Set<Place> usedLong = new HashSet<>();
+
+    /** The round in which each long list was read last. */
+    private final Map<Place, Long> longLists = new HashMap<>();
+
+    private long round;
 
     private record Place(Path parent, String name, List<String> keys) {}
 
@@ -23,7 +28,7 @@ final class ListIndexes {
         try {
             index.follow(list);
             if (list.size() >= LONG) {
-                usedLong.add(place);
+                longLists.put(place, round);
             }
             return index;
         } catch (MisreadException e) {
@@ -32,12 +37,14 @@ final class ListIndexes {
         }
     }
 
-    /** Frees the indexes of lists inside entries, except the long ones that were just used. Those of the outermost lists stay too. */
+    /** Frees the indexes of lists inside entries, except the long ones that were read lately. Those of the outermost lists stay too. */
     void trim() {
+round++;
+longLists.values().removeIf(last -> round - last > ROUNDS_KEPT);
         indexes.keySet()
-                .removeIf(place -> !usedLong.contains(place)
+                .removeIf(place -> !longLists.containsKey(place)
                         && place.parent.elements().stream()
                                 .anyMatch(element -> !element.keys().isEmpty()));
-        usedLong.clear();
+        
     }
 }

@@ -328,7 +328,7 @@ final class ManagedSystem implements AutoCloseable {
     private boolean check(TargetId target) {
         // Not if only a late request may still come: then the target has nothing to do with the system any more.
         boolean isConcerned =
-                !wanted(target).all().isEmpty() || ledgers.of(target).isPresent(address);
+                !wantedObjects(target).isEmpty() || ledgers.of(target).isPresent(address);
         BackendException failure = null;
         try {
             endpoints.findLate(target);
@@ -340,7 +340,7 @@ final class ManagedSystem implements AutoCloseable {
         } catch (BackendException e) {
             failure = failure == null ? e : failure;
         }
-        failure = failure == null ? readiness(target, wanted(target).all()) : failure;
+        failure = failure == null ? readiness(target, wantedObjects(target)) : failure;
         if (isConcerned && failure == null) {
             askForAlarms(target);
         }
@@ -383,6 +383,10 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     private void repair(TargetId target) throws BackendException {
+        if (client.inspector().isPresent() && isSettled(target)) {
+            endpoints.require(target, List.of(address));
+            return;
+        }
         Goal goal = wanted(target);
         if (goal.all().isEmpty()) {
             writer.clear(target, goal);
@@ -391,6 +395,16 @@ final class ManagedSystem implements AutoCloseable {
         } else {
             endpoints.repair(target, () -> wanted(target), this::letChangesPass);
         }
+    }
+
+    /** Whether the system has accepted objects, and nothing is left to send. Unlike {@link #wanted}, it looks at no object. */
+    private boolean isSettled(TargetId target) {
+        List<WantedObject> settled = ledgers.of(target).settled(address);
+        return !settled.isEmpty() && holds(target, settled);
+    }
+
+    private List<WantedObject> wantedObjects(TargetId target) {
+        return isSettled(target) ? ledgers.of(target).settled(address) : wanted(target).all();
     }
 
     private void letChangesPass() {

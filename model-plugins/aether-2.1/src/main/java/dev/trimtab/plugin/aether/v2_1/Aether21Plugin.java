@@ -45,7 +45,7 @@ public final class Aether21Plugin implements ModelPlugin {
 
     @Override
     public Set<Path> validatedPaths() {
-        return Set.of(RadioShares.PATH, FabricClassifiers.PATH, PoolRanges.RANGE, PoolRanges.FIXED);
+        return Set.of(RadioShares.PATH, FabricClassifiers.PATH, PoolRanges.RANGE, PoolRanges.FIXED, DatabaseEndpoints.PATH);
     }
 
     @Override
@@ -68,6 +68,7 @@ public final class Aether21Plugin implements ModelPlugin {
         SiteChanges.bySite(change, FabricClassifiers.PATH)
                 .forEach(site -> violations.addAll(FabricClassifiers.check(site)));
         violations.addAll(PoolRanges.check(change));
+        violations.addAll(DatabaseEndpoints.check(change));
         return violations;
     }
 

@@ -74,6 +74,7 @@ final class GnmiBackend implements Backend {
     private final long messageBytesMax;
     private final Encoding encoding;
     private final ConnectionSettings.Telemetry telemetry;
+    private final boolean isEmbeddedAdapter;
     private volatile long sessionWithoutArbitration = -1;
     private volatile Features features = Features.NONE;
     private volatile boolean inspects;
@@ -92,6 +93,7 @@ final class GnmiBackend implements Backend {
         this.timeout = settings.requestTimeout();
         this.messageBytesMax = settings.messages().bytesMax();
         this.telemetry = settings.telemetry();
+        this.isEmbeddedAdapter = settings.adapter() != null;
         DeviceProfile profile = settings.profile();
         this.encoding = new Encoding(
                 profile.origin().getBytes(StandardCharsets.UTF_8).length, profile.lacksRoot(), profile.wrapsValues());
@@ -408,7 +410,7 @@ final class GnmiBackend implements Backend {
                 .map(part -> mode(path).setPath(values.paths().encode(part)).build())
                 .toList();
         List<Extension> extensions =
-                features.hasPreview() ? List.of(SetExtension.of(StateOnly.getDefaultInstance())) : List.of();
+                isEmbeddedAdapter ? List.of(SetExtension.of(StateOnly.getDefaultInstance())) : List.of();
         if (!parts.isEmpty()) {
             connection.report(channel -> new Reports(
                             values, path, subscriptions, extensions, follower, () -> connection.reportEnded(channel))
