@@ -157,7 +157,7 @@ public final class TargetCommands {
                 output.print(
                         api,
                         approval.addTo(Call.of(TargetsApi.ADOPT_DRIFT, name).filter("dry-run", trying)),
-                        dryRun.get() ? drift.printer()::wouldChange : ChangeText::committed);
+                        dryRun.get() ? drift.printer()::wouldChange : ChangeText::committed).warningsOrEmpty().forEach(warning -> drift.terminal().warn(Plain.of(warning)));
             } else if (way.get().equals("--correct")) {
                 output.print(
                         api,

@@ -28,6 +28,9 @@ public final class Outline {
         if (isList(node)) {
             return list(node);
         }
+        if (hasLines(node)) {
+            return node.asText().lines().map(Plain::safe).toList();
+        }
         return node.isMissingNode() ? List.of() : List.of(Plain.of(node));
     }
 
@@ -80,9 +83,13 @@ public final class Outline {
         return StreamSupport.stream(list.spliterator(), false);
     }
 
-    /** A leaf or a leaf-list; an empty container is neither. */
+    /** A leaf or a leaf-list that fits one line; an empty container is neither. */
     private static boolean isLeaf(JsonNode node) {
-        return !node.isObject() && !isList(node);
+        return !node.isObject() && !isList(node) && !hasLines(node);
+    }
+
+    private static boolean hasLines(JsonNode node) {
+        return node.isTextual() && node.asText().lines().count() > 1;
     }
 
     private static boolean isList(JsonNode node) {

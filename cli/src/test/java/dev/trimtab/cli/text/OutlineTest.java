@@ -48,6 +48,11 @@ class OutlineTest {
         assertThat(text("{\"name\": \"a\\u001b[31mb\\n\"}")).isEqualTo("name  a\\u001b[31mb\\u000a");
     }
 
+    @Test
+    void textOfSeveralLinesIsIndentedUnderItsName() {
+        assertThat(text("{\"smf\": \"a:\\n  b: \\u001b\\n\", \"up\": true}")).isEqualTo("up  true\nsmf\n  a:\n    b: \\u001b");
+    }
+
     private static String text(String json) {
         return String.join("\n", Outline.lines(Json.parse(json)));
     }

@@ -44,7 +44,9 @@ record CardTranslation(List<Service> services) implements EntryTranslation {
 
     @Override
     public void translate(ConfigNode card, Wanted wanted) throws UntranslatableException {
-        if (Set.of("in-stock", "retired").contains(status(card))) {
+        if (!card.has("imsi") && !isActive(card) && !status(card).equals("in-stock")) {
+            card.notSent("This SIM card has no IMSI, so its status bars no subscriber. Check the card's name.");
+        } else if (Set.of("in-stock", "retired").contains(status(card))) {
             card.notNeeded("The SIM card is in stock or retired.");
         } else if (services.isEmpty()) {
             card.notNeeded("No device in a group of a slice has this SIM card.");

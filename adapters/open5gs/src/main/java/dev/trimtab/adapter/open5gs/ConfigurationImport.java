@@ -79,6 +79,9 @@ final class ConfigurationImport {
                 count("subscribers whose IMSI fits the imsi-definition of no site");
                 return;
             }
+            if (Fields.number(found.document(), "subscriber_status") != 0) {
+                throw new MisfitException("subscriber_status bars it in 4G only, which the model cannot say; set that to 0, import, and suspend the card");
+            }
             site.get().add(database, found.imsi(), held, found.secrets());
             countUndescribed(found.document());
         } catch (SubscriberDocument.UnreadableException | MisfitException e) {
@@ -93,17 +96,14 @@ final class ConfigurationImport {
                 .toList();
         if (sessions.stream()
                 .anyMatch(session -> !Fields.array(session, "pcc_rule").isEmpty())) {
-            count("imported subscribers whose PCC rules stay in the database only");
+            count("PCC rules, which stay in the database; subscribers that have some");
         }
         if (sessions.stream()
                 .anyMatch(session ->
                         !Fields.text(Fields.document(session, "ue"), "ipv6").isEmpty())) {
-            count("imported subscribers whose fixed IPv6 address stays in the database only");
+            count("fixed IPv6 addresses, which stay in the database; subscribers that have one");
         }
-        if (Fields.number(document, "subscriber_status") != 0) {
-            count(
-                    "imported subscribers whom subscriber_status bars in 4G only; their cards are active, so suspend them to bar 5G too");
-        }
+        
     }
 
     void leaveOut(String subject, String reason) {
@@ -114,7 +114,7 @@ final class ConfigurationImport {
         }
     }
 
-    private void count(String sentence) {
+    void count(String sentence) {
         counts.merge(sentence, 1, Integer::sum);
     }
 

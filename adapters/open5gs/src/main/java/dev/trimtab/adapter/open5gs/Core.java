@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
@@ -80,6 +81,10 @@ record Core(SequencedMap<String, URI> databases, Login login, Map<String, URI> m
                             + " the login and TLS are set in connectivity-service/open5gs");
         }
         return core.address("endpoint");
+    }
+
+    static ObjectKey connection(String target, ConfigNode site, URI database) {
+        return new ObjectKey(CONNECTION, database, target + "/" + site.key("site-id"));
     }
 
     /** Each database once. */

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.open5gs;
 
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -32,10 +34,13 @@ import org.bson.BsonDocument;
 final class DatabaseInspector implements Inspector {
     private static final int DOCUMENTS_MAX = 200_000;
 
+    private static final SystemAlarm UNREADABLE = new SystemAlarm("unreadable-documents", SystemAlarm.Severity.MINOR, "the documents of some subscribers cannot be understood; 'trimtab drift' names them");
+    private static final SystemAlarm NOT_SUSPENDED = new SystemAlarm("suspended-can-attach", SystemAlarm.Severity.MAJOR, "a suspended card can attach, because the database has an active document for it; 'trimtab drift' names it");
+
     private final Function<TargetId, TargetClient> clients;
 
-    /** How many documents the last drift check could not understand. */
-    private final Map<TargetId, Map<URI, Integer>> unreadable = new ConcurrentHashMap<>();
+    /** The faults that the last drift check found, which no correction repairs. */
+    private final Map<TargetId, Map<URI, Set<SystemAlarm>>> faults = new ConcurrentHashMap<>();
 
     DatabaseInspector(Function<TargetId, TargetClient> clients) {
         this.clients = clients;
@@ -46,7 +51,7 @@ final class DatabaseInspector implements Inspector {
     public List<Difference> drift(TargetId target, Configuration accepted) throws BackendException {
         TargetClient client = clients.apply(target);
         List<Difference> differences = new ArrayList<>();
-        Map<URI, Integer> problems = new HashMap<>();
+        Map<URI, Set<SystemAlarm>> problems = new HashMap<>();
         for (var wanted : subscribers(accepted.json()).entrySet()) {
             Database database = client.connect(wanted.getKey());
             for (List<String> imsis :
@@ -58,13 +63,14 @@ final class DatabaseInspector implements Inspector {
                     try {
                         compare(object, found).ifPresent(differences::add);
                     } catch (SubscriberDocument.UnreadableException e) {
-                        differences.add(difference(object, found.describe(e), "a subscriber"));
-                        problems.merge(wanted.getKey(), 1, Integer::sum);
+                        boolean evades = Subscriber.of(object.body()).isSuspended() && found.isActive();
+differences.add(difference(object, (evades ? "it can attach: " : "") + found.describe(e), evades ? "suspended" : "a subscriber"));
+problems.computeIfAbsent(wanted.getKey(), _ -> new HashSet<>()).add(evades ? NOT_SUSPENDED : UNREADABLE);
                     }
                 }
             }
         }
-        unreadable.put(target, problems);
+        faults.put(target, problems);
         return differences;
     }
 
@@ -94,13 +100,9 @@ final class DatabaseInspector implements Inspector {
         return new Difference(object.origin().child("imsi"), new TextNode(found), new TextNode(intended));
     }
 
-    List<SystemAlarm> alarms(TargetId target, URI database) {
-        int count = unreadable.getOrDefault(target, Map.of()).getOrDefault(database, 0);
-        String text = "subscribers whose documents cannot be understood: " + count + "; 'trimtab drift' names them";
-        return count == 0
-                ? List.of()
-                : List.of(new SystemAlarm("unreadable-documents", SystemAlarm.Severity.MINOR, text));
-    }
+    Set<SystemAlarm> alarms(TargetId target, URI database) {
+ return faults.getOrDefault(target, Map.of()).getOrDefault(database, Set.of());
+ }
 
     /** The subscribers of a configuration, by database and IMSI. */
     private static Map<URI, Map<String, WantedObject>> subscribers(JsonNode configuration)
@@ -128,7 +130,7 @@ final class DatabaseInspector implements Inspector {
                     "no site has a database; set connectivity-service/core-5g/endpoint to mongodb://HOST:PORT/open5gs");
         }
         for (URI address : result.databases()) {
-            Database database = client.connect(address);
+            Database database = connectOnce(client, address);
             for (List<String> imsis : Database.portions(imsis(client, database, result))) {
                 for (SubscriberDocument found : database.read(imsis).values()) {
                     if (found.exists()) {
@@ -141,6 +143,15 @@ final class DatabaseInspector implements Inspector {
             }
         }
         return result.discovery();
+    }
+
+    /** Somebody waits for the import, so a database that is down is a refusal and not retried. */
+    private static Database connectOnce(TargetClient client, URI address) throws BackendException {
+        try {
+            return client.connect(address);
+        } catch (BackendUnavailableException e) {
+            throw new BackendRefusedException(e.reason());
+        }
     }
 
     /** Those that are valid, and of no other target. */
@@ -158,7 +169,9 @@ final class DatabaseInspector implements Inspector {
                 result.leaveOut(
                         "the document " + document.toJson().replaceFirst("(?s)(.{200}).+", "$1..."),
                         "its imsi is no string of 14 or 15 digits");
-            } else if (!client.isOfOthers(database.address(), imsi)) {
+            } else if (client.isOfOthers(database.address(), imsi)) {
+result.count("subscribers of other targets");
+} else {
                 imsis.add(imsi);
             }
         }

@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.Comparator;
+import java.util.Set;
 import com.mongodb.client.model.InsertOneModel;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.WriteModel;
@@ -30,6 +32,9 @@ import org.bson.types.ObjectId;
 final class DocumentWrites {
     private static final BsonInt32 IPV4 = new BsonInt32(1);
     private static final BsonInt32 NO_PRE_EMPTION = new BsonInt32(1);
+
+    /** The first session is the default of a phone that names no DNN, so those for voice come last. */
+    private static final Set<String> NEVER_DEFAULT = Set.of("ims", "sos");
 
     private DocumentWrites() {}
 
@@ -172,7 +177,7 @@ final class DocumentWrites {
             }
         }
         Map<String, Session> byDnn = new LinkedHashMap<>();
-        sessions.forEach(session -> byDnn.put(session.dnn(), session));
+        sessions.stream().sorted(Comparator.comparing(session -> NEVER_DEFAULT.contains(session.dnn()))).forEach(session -> byDnn.put(session.dnn(), session));
         slice.put(
                 "session",
                 merge(

@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 
 /** Puts imported devices of one site into groups of equal settings. It uses the groups, slices, domains and classes that fit, and adds others. */
 final class GroupImport {
-    /** The database has no subnets. This is the one of the sample configuration of Open5GS. */
+    /** The database has no subnet and no MTU. These are from the sample configuration of Open5GS. */
     private static final String USUAL_SUBNET = "10.45.0.0/16";
+
+    private static final int USUAL_MTU = 1400;
 
     private final Core core;
     private final EntryList classes;
@@ -92,25 +94,25 @@ final class GroupImport {
         return left.stream().map(group -> service(group).domain()).collect(Collectors.toSet());
     }
 
-    /** Puts a device into the group that gives it this session, and answers the group's IP domain. */
-    String join(URI database, String device, Session session) {
-        var settings = new Settings(database, session.withoutAddresses(), domain(database, session));
+    /**
+     * Puts a device into the group that gives it this session, and answers the group's IP domain.
+     *
+     * @param earlier the IP domains that the device had
+     */
+    String join(URI database, String device, Session session, Set<String> earlier) {
+        var settings = new Settings(database, session.withoutAddresses(), domain(database, session, earlier));
         members(groupsBySettings.computeIfAbsent(settings, this::addGroup)).add(device);
         return settings.domain;
     }
 
-    /** One with the DNN and the fixed address; if there are several, one that has a group with these settings. */
-    private String domain(URI database, Session session) {
+    /** One with the DNN and the fixed address; of several, the device's earlier one, or else one that has a group with these settings. */
+    private String domain(URI database, Session session, Set<String> earlier) {
         List<String> fitting = domains.all().stream()
                 .filter(domain -> domain.path("dnn").asText().equals(session.dnn())
                         && (session.address().isEmpty()
                                 || contains(domain.path("subnet").asText(), session.address())))
-                .map(domain -> domain.path("ip-domain-id").asText())
-                .toList();
-        return fitting.stream()
-                .filter(domain ->
-                        groupsBySettings.containsKey(new Settings(database, session.withoutAddresses(), domain)))
-                .findFirst()
+                .map(domain -> domain.path("ip-domain-id").asText()).sorted().toList();
+        return fitting.stream().filter(earlier::contains).findFirst().or(() -> fitting.stream().filter(domain -> groupsBySettings.containsKey(new Settings(database, session.withoutAddresses(), domain))).findFirst())
                 .orElseGet(() -> fitting.isEmpty() ? addDomain(session) : fitting.getFirst());
     }
 
@@ -123,8 +125,8 @@ final class GroupImport {
                 session.address().isEmpty() ? USUAL_SUBNET : session.address().replaceFirst("\\d+\\.\\d+$", "0.0/16");
         return domains.add(session.dnn())
                 .put("dnn", session.dnn())
-                .put("subnet", subnet)
-                .put("description", "Imported. The subnet is a guess: compare it with smf.yaml.")
+                .put("subnet", subnet).put("mtu", USUAL_MTU)
+                .put("description", "Imported. The subnet and the MTU are guesses: compare them with smf.yaml.")
                 .path("ip-domain-id")
                 .asText();
     }

@@ -1,5 +1,9 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.HashSet;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -114,8 +118,9 @@ final class Open5gsClient implements SystemClient {
     @Override
     public List<DestructiveEffect> effects(List<ObjectChange> changes) {
         List<DestructiveEffect> effects = new ArrayList<>();
+        Set<Path> moved = moved(changes);
         for (ObjectChange change : changes) {
-            if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _) && isSubscriber(before)) {
+            if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _) && isSubscriber(before) && !moved.contains(before.origin())) {
                 effects.add(
                         effect(before, "deletes the subscriber %s, with the fields that the model does not describe"));
             } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
@@ -125,6 +130,21 @@ final class Open5gsClient implements SystemClient {
             }
         }
         return effects;
+    }
+
+    /** The cards whose site leaves one database for another. Their documents stay; see {@link TargetClient#leaving}. */
+    private static Set<Path> moved(List<ObjectChange> changes) {
+        Set<PathElement> leavingSites = new HashSet<>();
+        Set<Path> added = new HashSet<>();
+        for (ObjectChange change : changes) {
+            if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _) && !isSubscriber(before)) {
+                leavingSites.add(before.origin().elements().getFirst());
+            } else if (change instanceof ObjectChange.Added(WantedObject after) && isSubscriber(after)) {
+                added.add(after.origin());
+            }
+        }
+        added.removeIf(card -> !leavingSites.contains(card.elements().getFirst()));
+        return added;
     }
 
     private static DestructiveEffect effect(WantedObject object, String text) {
@@ -143,6 +163,9 @@ final class Open5gsClient implements SystemClient {
             case ObjectChange.Deleted(WantedObject before, Ownership _) -> isSubscriber(before);
             case ObjectChange.Added _, ObjectChange.Released _ -> false;
         });
+        if (!moved(changes).isEmpty()) {
+            return List.of("The subscribers are copied to the new database. The old one keeps its documents, and Trimtab no longer manages them.");
+        }
         return hasSessions ? List.of(TargetClient.SESSION_LASTS) : List.of();
     }
 

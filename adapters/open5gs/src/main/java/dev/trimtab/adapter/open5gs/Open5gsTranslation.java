@@ -54,10 +54,10 @@ final class Open5gsTranslation implements Translation {
                     .objectNode()
                     .put("login", core.login().toString())
                     .put("metrics", core.metrics().toString());
-            var key = new ObjectKey(Core.CONNECTION, database, target + "/" + site.key("site-id"));
+            var key = Core.connection(target, site, database);
             wanted.add(new WantedObject(key, database, site.path().child("connectivity-service"), body));
         }
-        Unsupported.mark(configuration, site, core, adapters);
+        Unsupported.mark(configuration, site, adapters);
         Map<String, Service> groups = Service.byGroup(configuration, site, core, wanted::refuse);
         Map<String, List<Service>> devices = byDevice(site, groups);
         Map<String, List<Service>> cards = byCard(site.unaccounted(), devices);

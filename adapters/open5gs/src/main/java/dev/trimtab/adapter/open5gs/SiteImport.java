@@ -83,13 +83,13 @@ final class SiteImport {
         checkSessions(
                 held.sessions(), device == null ? "" : device.path("device-id").asText());
 
-        card = card == null ? cards.add("imsi-" + imsi).put("imsi", imsi) : card;
+        card = card == null ? cards.add("sim-" + imsi).put("imsi", imsi) : card;
         setKeys(card, secrets, held.amf());
         if (held.isSuspended()) {
             card.put(CardTranslation.STATUS, "suspended");
         }
         device = device == null
-                ? devices.add("imsi-" + imsi)
+                ? devices.add("sim-" + imsi)
                         .put("sim-card", card.path("sim-id").asText())
                 : device;
         setGroups(database, device, held.sessions());
@@ -127,12 +127,8 @@ final class SiteImport {
                     "a bit rate" + of + " is missing, no int32, or no whole kbit/s");
             if (!session.address().isEmpty()) {
                 require(ADDRESS.matcher(session.address()).matches(), "the fixed address" + of + " is no IPv4 address");
-                require(
-                        ownAddresses.add(session.address())
-                                && addresses
-                                        .getOrDefault(session.address(), device)
-                                        .equals(device),
-                        "the fixed address " + session.address() + " is used twice");
+                require(ownAddresses.add(session.address()), "it has the fixed address " + session.address() + " in several sessions; keep it in only one of them");
+require(addresses.getOrDefault(session.address(), device).equals(device), "another subscriber has the fixed address " + session.address() + " too");
                 require(
                         !groups.isInPool(session.address()),
                         "the fixed address " + session.address() + " is inside a pool-range");
@@ -194,7 +190,7 @@ final class SiteImport {
         var fixed = new EntryList(device, DeviceAccounting.FIXED, "ip-domain");
         left.forEach(fixed::remove);
         for (Session session : sessions) {
-            String domain = groups.join(database, id, session);
+            String domain = groups.join(database, id, session, left);
             fixed.remove(domain);
             if (!session.equals(session.withoutAddresses())) {
                 ObjectNode entry = fixed.add(domain);

@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -113,6 +116,11 @@ record Subscriber(
                 && amf.equals(held.amf)
                 && isSuspended == held.isSuspended
                 && sessions.equals(held.sessions);
+    }
+
+    /** Its fixed addresses, and the networks behind it. */
+    Set<String> addresses() {
+        return sessions.stream().flatMap(session -> Stream.concat(Stream.of(session.address()), session.networks().stream())).filter(address -> !address.isEmpty()).collect(Collectors.toSet());
     }
 
     boolean hasMsisdnOf(Subscriber held) {

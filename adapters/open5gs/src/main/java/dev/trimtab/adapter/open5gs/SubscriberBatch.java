@@ -62,7 +62,7 @@ final class SubscriberBatch implements Batch {
         original.ifPresent(object -> puts.put(key.name(), new Put(Subscriber.of(object.body()), object.origin(), true)));
     }
 
-    /** A site that names its database by another address keeps its subscribers. */
+    /** A card that moves to a site with another address of this database keeps its document. */
     @Override
     public void delete(ObjectKey key) {
         if (!shared.owners().isOwnedAtAlias(address, key.name())) {
@@ -72,6 +72,9 @@ final class SubscriberBatch implements Batch {
 
     @Override
     public void commit() throws BackendException {
+        if (!deletes.isEmpty()) {
+            deletes.removeAll(client.leaving(address));
+        }
         if (!hasConnection && puts.isEmpty() && deletes.isEmpty()) {
             return;
         }

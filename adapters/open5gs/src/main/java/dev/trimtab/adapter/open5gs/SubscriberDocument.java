@@ -56,6 +56,11 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
         return !documents.isEmpty();
     }
 
+    /** Whether the core finds a document. */
+    boolean isActive() {
+        return documents.stream().anyMatch(document -> Fields.text(document, "imsi").equals(imsi));
+    }
+
     BsonDocument document() {
         return documents.getFirst();
     }
@@ -68,8 +73,7 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
         if (!document().isDocument("security")) {
             throw new UnreadableException("it has no field security");
         }
-        boolean isSuspended = Fields.text(document(), "imsi").startsWith(SUSPENDED);
-        return Subscriber.of(secrets(), hex("amf"), isSuspended, sessions());
+        return Subscriber.of(secrets(), hex("amf"), !isActive(), sessions());
     }
 
     Secrets secrets() {
@@ -154,6 +158,6 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
 
     /** For people. */
     String describe(UnreadableException problem) {
-        return "the document of " + imsi + " cannot be understood and is left alone: " + problem.getMessage();
+        return "the document of " + imsi + " cannot be understood and is left alone: " + problem.getMessage() + "; repair or delete it in the database";
     }
 }

@@ -1,5 +1,9 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.BackendException;
@@ -37,6 +41,8 @@ final class TargetClient implements SystemClient {
 
     /** The cards that the last write to each database has suspended. */
     private final Map<URI, List<Path>> suspended = new ConcurrentHashMap<>();
+
+    private volatile JsonNode configured = MissingNode.getInstance();
 
     TargetClient(TargetId target, Connections connections, Open5gsClient.Shared shared) {
         this.target = target;
@@ -85,6 +91,17 @@ final class TargetClient implements SystemClient {
     @Override
     public void configure(ConfigNode configuration) throws BackendException {
         connections.configure(configuration);
+        configured = configuration.subtree();
+    }
+
+    /** The IMSIs of the sites that are moving from a database to another. A typing error in an endpoint must not empty the old one. */
+    Set<String> leaving(URI database) {
+        return ConfigNode.root(configured).entries(Core.SITES, "site-id").stream()
+                .filter(site -> Core.find(site).filter(core -> !core.addresses().contains(database)).isPresent()
+                        && shared.context().accepted(Core.connection(target.value(), site, database)).isPresent())
+                .flatMap(site -> site.entries("sim-card", "sim-id").stream())
+                .flatMap(card -> card.optionalText("imsi").stream())
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -149,10 +166,17 @@ final class TargetClient implements SystemClient {
         }
     }
 
-    /** An undo could not bring back a session with its PCC rules, so an adoption drops none. */
+    /** An adoption may change what a group decides. It takes nothing from the subscriber that is the card's or the device's own. */
     private static Subscriber adopt(SubscriberDocument found, Subscriber wanted) throws BackendRefusedException {
         Subscriber held = understand(found);
         requireSameCard(found, wanted);
+        boolean isMasked = wanted.secrets() != null && wanted.secrets().k().equals(Secrets.MASK);
+        if (!(isMasked || held.keys().equals(wanted.keys())) || !held.amf().equals(wanted.amf())) {
+            throw new BackendRefusedException("the database has the subscriber " + found.imsi() + " with another OPc, OP or AMF" + IMPORT_IT);
+        }
+        if (!wanted.addresses().containsAll(held.addresses())) {
+            throw new BackendRefusedException("the database has the subscriber " + found.imsi() + " with a fixed address or network that its device lacks" + IMPORT_IT);
+        }
         if (held.sessions().size() > wanted.sessions().size()) {
             throw new BackendRefusedException("the database has the subscriber " + found.imsi()
                     + " with more sessions than its groups give it" + IMPORT_IT);
@@ -173,7 +197,7 @@ final class TargetClient implements SystemClient {
         return Subscriber.of(sent).isHeldBy(Subscriber.of(held));
     }
 
-    /** Shows the refusals of {@link #find}. The kit lists the names. */
+    /** Tells an adoption from a creation, and shows the refusals of {@link #find}. */
     @Override
     public Optional<String> preview(URI endpoint, List<WantedObject> puts, List<ObjectKey> deletes)
             throws BackendException {
@@ -184,10 +208,25 @@ final class TargetClient implements SystemClient {
                                 .filter(target::equals)
                                 .isEmpty())
                 .toList();
+        Map<ObjectKey, String> verbs = new LinkedHashMap<>();
+        puts.stream().filter(Open5gsClient::isSubscriber).forEach(object -> verbs.put(object.key(), "update"));
+        added.forEach(object -> verbs.put(object.key(), "create"));
         if (!added.isEmpty()) {
-            var _ = find(endpoint, added);
+            Map<ObjectKey, JsonNode> found = find(endpoint, added);
+            added.stream().filter(object -> found.containsKey(object.key())).forEach(object -> verbs.put(object.key(), adoption(object, Objects.requireNonNull(found.get(object.key())))));
         }
-        return Optional.empty();
+        // A preview sees one database, so it cannot tell a site that moves from one that is deleted. The effects do.
+        String removal = deletes.stream().anyMatch(key -> key.kind().equals(Core.CONNECTION)) ? "stop managing" : "delete";
+        deletes.stream().filter(key -> key.kind().equals(Subscriber.KIND)).forEach(key -> verbs.put(key, removal));
+        var text = new StringBuilder();
+        verbs.forEach((key, verb) -> text.append(verb).append(" subscriber ").append(key.name()).append('\n'));
+        return Optional.of(text.toString());
+    }
+
+    private static String adoption(WantedObject object, JsonNode found) {
+        Subscriber wanted = Subscriber.of(object.body());
+        Subscriber held = Subscriber.of(found);
+        return wanted.sessions().equals(held.sessions()) && wanted.isSuspended() == held.isSuspended() ? "adopt" : "adopt and change";
     }
 
     @Override

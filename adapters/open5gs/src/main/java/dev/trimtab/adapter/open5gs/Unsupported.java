@@ -67,7 +67,7 @@ final class Unsupported {
     }
 
     /** @param adapters the target's others send radio shares and the fabric */
-    static void mark(ConfigNode configuration, ConfigNode site, Core core, Set<String> adapters)
+    static void mark(ConfigNode configuration, ConfigNode site, Set<String> adapters)
             throws UntranslatableException {
         site.container("imsi-definition").notSent("mcc", YAML);
         site.container("imsi-definition").notSent("mnc", YAML);
@@ -82,9 +82,7 @@ final class Unsupported {
             }
         }
         for (ConfigNode slice : site.list("slice", "slice-id")) {
-            if (!core.databases().containsKey(Service.generation(slice))) {
-                slice.notSent("The site has no endpoint of a core for the slice's generation, 4G or 5G.");
-            } else if (!slice.has("device-group")) {
+            if (!slice.has("device-group")) {
                 slice.notNeeded("The slice has no group.");
             } else {
                 markSlice(configuration, slice, adapters);

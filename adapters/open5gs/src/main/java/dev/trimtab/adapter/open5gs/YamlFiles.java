@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.open5gs;
 
+import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
+import com.google.common.net.InetAddresses;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -41,7 +43,7 @@ final class YamlFiles {
                                     .map(slice -> "        - s_nssai: " + slice + "\n")
                                     .collect(Collectors.joining()));
         }
-        if (core.databases().containsKey("4g")) {
+        if (core.databases().containsKey("4g") && !yaml.areas().isEmpty()) {
             files.put("mme", "mme:\n" + list("tai", yaml.areas()));
         }
         return files.put("smf", "smf:\n" + list("session", yaml.pools(true)) + yaml.smf())
@@ -89,13 +91,16 @@ final class YamlFiles {
                     .map(range -> quoted(range.key("first") + "-" + range.key("last")))
                     .distinct()
                     .toList();
-            pools.add("{subnet: %s%s%s}"
-                    .formatted(
-                            subnet,
+            pools.add("{subnet: %s, gateway: %s%s%s}".formatted(subnet, gateway(subnet),
                             dnns.size() == 1 ? ", dnn: " + dnns.getFirst() : "",
                             ranges.isEmpty() ? "" : ", range: " + ranges));
         });
         return pools;
+    }
+
+    /** The first address, as in the samples. Without a gateway the pool would give it to a device. */
+    private static String gateway(String subnet) {
+        return InetAddresses.fromInteger((int) (Ipv4Range.of(subnet).first() + 1)).getHostAddress();
     }
 
     /** The SMF has one list of name servers and one MTU for all DNNs. */

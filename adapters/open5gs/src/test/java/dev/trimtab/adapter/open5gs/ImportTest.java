@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.mongodb.client.model.Filters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -56,7 +57,7 @@ class ImportTest extends DatabaseFixture {
         List<String> before = documents();
         Configuration empty = acme.configuration();
 
-        assertThat(importAll()).containsExactly("imported subscribers whose PCC rules stay in the database only: 8");
+        assertThat(importAll()).containsExactly("PCC rules, which stay in the database; subscribers that have some: 8");
 
         assertThat(acme.at("").path("sim-card")).hasSize(8);
         assertThat(acme.at("")
@@ -98,7 +99,7 @@ class ImportTest extends DatabaseFixture {
                 .doesNotContain("secret")
                 .containsSubsequence(
                         "its imsi is no string",
-                        "01: the fixed address 10.45.0.5 is used twice",
+                        "01: another subscriber has the fixed address 10.45.0.5",
                         "02: the 5QI",
                         "03: a bit rate",
                         "04: k, and opc or op",
@@ -106,9 +107,9 @@ class ImportTest extends DatabaseFixture {
                         "06: a framed route",
                         "07: it has no slice",
                         "09: there are 2 documents",
-                        "bars in 4G only");
+                        "10: subscriber_status bars it");
         assertThat(acme.at("").path("sim-card").findValuesAsText("imsi"))
-                .containsExactly(Operator.imsi(0), Operator.imsi(10));
+                .containsExactly(Operator.imsi(0));
         assertThat(documents()).isEqualTo(before);
     }
 
@@ -126,10 +127,25 @@ class ImportTest extends DatabaseFixture {
                 .anyMatch(line -> line.contains("02: it has service in the database, but not in the configuration"));
 
         assertThat(acme.at("/device-group/0").findValuesAsText("device-id"))
-                .containsExactly("imsi-" + Operator.imsi(0), "imsi-" + Operator.imsi(2), "imsi-" + Operator.imsi(3));
+                .containsExactly("sim-" + Operator.imsi(0), "sim-" + Operator.imsi(2), "sim-" + Operator.imsi(3));
         assertThat(acme.at("/device-group/1").findValuesAsText("device-id"))
-                .containsExactly("imsi-" + Operator.imsi(1));
+                .containsExactly("sim-" + Operator.imsi(1));
         assertThat(documents()).isEqualTo(before);
+    }
+
+    @Test
+    void secondImportLeavesADeviceInItsIpDomain() throws Exception {
+        plant(2);
+        edit(0, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.9"));
+        edit(1, Updates.set("slice.0.session.0.ue.ipv4", "10.46.0.9"));
+        var _ = importAll();
+        JsonNode groups = acme.at("").path("device-group").deepCopy();
+        subscribers.updateMany(Filters.empty(), Updates.unset("slice.0.session.0.ue"));
+
+        var _ = importAll();
+
+        assertThat(acme.at("").path("device-group")).hasSize(2).isEqualTo(groups);
+        assertThat(acme.at("").findValues("address")).isEmpty();
     }
 
     @Test

@@ -148,7 +148,6 @@ class SubscribersTest extends DatabaseFixture {
         assertAttaches(phone);
         acme.set("/connectivity-service/core-5g", "{'endpoint': '%s'}".formatted(mongo.endpoint(database + "-new")));
         apply();
-        assertThat(documents()).isEmpty();
         try (var moved = new SimulatedOpen5gs(mongo.subscribers(database + "-new"))) {
             assertThat(moved.attach(phone).rejection()).isEmpty();
         }
@@ -159,17 +158,38 @@ class SubscribersTest extends DatabaseFixture {
     }
 
     @Test
-    void anotherAddressOfTheSameDatabaseChangesNoDocument() throws Exception {
+    void anotherEndpointChangesNoDocumentOfTheOldDatabase() throws Exception {
         acme.addCard(1);
         apply();
+        Configuration first = acme.configuration();
         List<String> before = documents();
 
-        acme.set(
-                "/connectivity-service/core-5g",
-                "{'endpoint': '%s'}".formatted(mongo.endpoint(database).replace("127.0.0.1", "localhost")));
+        for (String endpoint : List.of(mongo.endpoint(database).replace("127.0.0.1", "localhost"), mongo.endpoint(database + "-typo"))) {
+            acme.set("/connectivity-service/core-5g", "{'endpoint': '%s'}".formatted(endpoint));
+            assertThat(adapter.effectAnalyzer().orElseThrow().effects(ACME, first, acme.configuration(), false)).isEmpty();
+            apply();
+            assertThat(documents()).isEqualTo(before);
+            undoTo(first);
+            assertThat(documents()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void voiceIsNotTheDefaultDnn() throws Exception {
+        acme.addCard(1).addSecondSlice("ims").set("/slice/1", "{'sst': '1', 'sd': 'ffffff'}");
         apply();
 
-        assertThat(documents()).isEqualTo(before);
+        assertThat(documents().getFirst()).containsSubsequence("\"internet\"", "\"ims\"");
+    }
+
+    @Test
+    void suspendedCardThatSomebodyAddsAgainIsAMajorAlarm() throws Exception {
+        acme.addCard(1).set("/sim-card/0", "{'enable': false}");
+        apply();
+        subscribers.insertOne(Operator.subscriber(1));
+
+        assertThat(drift()).singleElement().asString().contains("it can attach", "2 documents");
+        await().until(() -> adapter.state(ACME).contains("suspended-can-attach"));
     }
 
     @Test
@@ -185,7 +205,8 @@ class SubscribersTest extends DatabaseFixture {
 
     @Test
     void foreignSubscribersAreNotTakenOver() {
-        subscribers.insertMany(List.of(Operator.subscriber(1), Operator.subscriber(2), Operator.subscriber(3)));
+        subscribers.insertMany(List.of(Operator.subscriber(1), Operator.subscriber(2), Operator.subscriber(3), Operator.subscriber(5)));
+edit(5, Updates.set("security.opc", Operator.k(9)));
         edit(1, Updates.set("security.k", Operator.k(9)));
         edit(2, Updates.push("slice.0.session", Operator.session("ims")));
         edit(3, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"));
@@ -193,6 +214,8 @@ class SubscribersTest extends DatabaseFixture {
 
         assertRefused(fresh().addCard(4).addCard(1), "001010000000001 with another key");
         assertRefused(fresh().addCard(2), "more sessions than its groups give it");
+assertRefused(fresh().addCard(3), "a fixed address or network that its device lacks");
+assertRefused(fresh().addCard(5), "another OPc");
         assertRefused(
                 fresh().addCard(4)
                         .set(
@@ -270,7 +293,7 @@ class SubscribersTest extends DatabaseFixture {
         String preview = adapter.preview(ACME, acme.configuration()).toString();
         apply();
 
-        assertThat(preview).contains("create subscriber '001010000000002'");
+        assertThat(preview).contains("adopt subscriber 001010000000001", "create subscriber 001010000000002");
         assertThat(preview + context.storage().read(""))
                 .doesNotContainIgnoringCase("465b5ce8", Operator.OPC, "4915112345");
     }

@@ -36,6 +36,7 @@ class TranslationTest {
             /slice/0                      | {'default-behavior': 'DENY-ALL'}                       | cannot block traffic
             /slice/0                      | {'default-behavior': 'ALLOW-PUBLIC'}                   | cannot block traffic
             /slice/0                      | {'filter': [{'application': 'erp', 'allow': false}]}   | remove this filter
+            /slice/0                      | {'connectivity-service': '4g'}                         | no core-4g/endpoint
             /device-group/0/mbr           | {'uplink': '1500'}                                     | whole kbit/s
             /device-group/0/mbr           | {'uplink': '0'}                                        | whole kbit/s
             /connectivity-service/core-5g | {'endpoint': 'mongodb://me:hunter2@core/open5gs'}      | mongodb://HOST:PORT/open5gs
@@ -47,6 +48,13 @@ class TranslationTest {
                         "{'onf-application:application': [{'application-id': 'erp', 'address': '10.1.0.0/16'}]}"));
         acme.set(node, change);
         assertRefused(reason);
+    }
+
+    @Test
+    void suspensionOfAMistypedCardIsNotInEffect() {
+        acme.add("", "sim-card", "{'sim-id': 'typo', 'trimtab-sim-cards:status': 'suspended'}");
+
+        assertThat(remarks(acme.configuration())).anyMatch(remark -> remark.status() == Remark.Status.NOT_SENT && remark.reason().contains("has no IMSI"));
     }
 
     @Test
@@ -104,8 +112,8 @@ class TranslationTest {
         assertThat(yaml.path("smf").asText()).isEqualTo("""
                 smf:
                   session:
-                    - {subnet: 10.45.0.0/16, dnn: "internet", range: ["10.45.1.1-10.45.9.9"]}
-                    - {subnet: 10.46.0.0/16, dnn: "i\\"ot"}
+                    - {subnet: 10.45.0.0/16, gateway: 10.45.0.1, dnn: "internet", range: ["10.45.1.1-10.45.9.9"]}
+                    - {subnet: 10.46.0.0/16, gateway: 10.46.0.1, dnn: "i\\"ot"}
                   dns:
                     - "10.0.0.53"
                   mtu: 1492
