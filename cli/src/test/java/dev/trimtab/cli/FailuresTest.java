@@ -192,7 +192,9 @@ class FailuresTest {
         CommandRun run = new CommandRun.Place(folder).run("set", "--help");
 
         assertThat(run.code()).isZero();
-        assertThat(run.out()).contains("Exit codes:", "refused the request", "VALUE").doesNotContain("@|");
+        assertThat(run.out())
+                .contains("Exit codes:", "refused the request", "VALUE")
+                .doesNotContain("@|");
     }
 
     private CommandRun answered(int status, String body) throws IOException {

@@ -36,10 +36,12 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Ansi an
 
     public Path sessionFile() {
         String named = environment.get(SESSION);
-        String home = environment.getOrDefault("HOME", ""); // Java takes user.home from the account, not from the variable
+        String home =
+                environment.getOrDefault("HOME", ""); // Java takes user.home from the account, not from the variable
         return named != null && !named.isEmpty()
                 ? Path.of(named)
-                : Path.of(home.isEmpty() ? System.getProperty("user.home") : home, ".config", "trimtab", "session.json");
+                : Path.of(
+                        home.isEmpty() ? System.getProperty("user.home") : home, ".config", "trimtab", "session.json");
     }
 
     /**

@@ -155,9 +155,12 @@ public final class TargetCommands {
             }
             if (way.get().equals("--adopt")) {
                 output.print(
-                        api,
-                        approval.addTo(Call.of(TargetsApi.ADOPT_DRIFT, name).filter("dry-run", trying)),
-                        dryRun.get() ? drift.printer()::wouldChange : ChangeText::committed).warningsOrEmpty().forEach(warning -> drift.terminal().warn(Plain.of(warning)));
+                                api,
+                                approval.addTo(
+                                        Call.of(TargetsApi.ADOPT_DRIFT, name).filter("dry-run", trying)),
+                                dryRun.get() ? drift.printer()::wouldChange : ChangeText::committed)
+                        .warningsOrEmpty()
+                        .forEach(warning -> drift.terminal().warn(Plain.of(warning)));
             } else if (way.get().equals("--correct")) {
                 output.print(
                         api,

@@ -50,7 +50,8 @@ class OutlineTest {
 
     @Test
     void textOfSeveralLinesIsIndentedUnderItsName() {
-        assertThat(text("{\"smf\": \"a:\\n  b: \\u001b\\n\", \"up\": true}")).isEqualTo("up  true\nsmf\n  a:\n    b: \\u001b");
+        assertThat(text("{\"smf\": \"a:\\n  b: \\u001b\\n\", \"up\": true}"))
+                .isEqualTo("up  true\nsmf\n  a:\n    b: \\u001b");
     }
 
     private static String text(String json) {

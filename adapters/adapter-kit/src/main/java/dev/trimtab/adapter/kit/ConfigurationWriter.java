@@ -168,7 +168,11 @@ final class ConfigurationWriter {
     /** An entry with only the first entry of each long list. */
     private static MapEntryNode stub(MapEntryNode entry) {
         var stub = ImmutableNodes.builderFactory().newMapEntryBuilder(entry);
-        longLists(entry).forEach(list -> stub.withChild(ImmutableNodes.newSystemMapBuilder().withNodeIdentifier(list.name()).withChild(stub(list.body().iterator().next())).build()));
+        longLists(entry)
+                .forEach(list -> stub.withChild(ImmutableNodes.newSystemMapBuilder()
+                        .withNodeIdentifier(list.name())
+                        .withChild(stub(list.body().iterator().next()))
+                        .build()));
         return stub.build();
     }
 

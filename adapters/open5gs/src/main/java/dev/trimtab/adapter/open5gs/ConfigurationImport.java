@@ -80,7 +80,8 @@ final class ConfigurationImport {
                 return;
             }
             if (Fields.number(found.document(), "subscriber_status") != 0) {
-                throw new MisfitException("subscriber_status bars it in 4G only, which the model cannot say; set that to 0, import, and suspend the card");
+                throw new MisfitException(
+                        "subscriber_status bars it in 4G only, which the model cannot say; set that to 0, import, and suspend the card");
             }
             site.get().add(database, found.imsi(), held, found.secrets());
             countUndescribed(found.document());
@@ -103,7 +104,6 @@ final class ConfigurationImport {
                         !Fields.text(Fields.document(session, "ue"), "ipv6").isEmpty())) {
             count("fixed IPv6 addresses, which stay in the database; subscribers that have one");
         }
-        
     }
 
     void leaveOut(String subject, String reason) {

@@ -1,7 +1,7 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import java.net.URI;

@@ -1,12 +1,11 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.adapter.kit.BackendUnavailableException;
-import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.SystemAlarm;
@@ -18,6 +17,7 @@ import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +34,14 @@ import org.bson.BsonDocument;
 final class DatabaseInspector implements Inspector {
     private static final int DOCUMENTS_MAX = 200_000;
 
-    private static final SystemAlarm UNREADABLE = new SystemAlarm("unreadable-documents", SystemAlarm.Severity.MINOR, "the documents of some subscribers cannot be understood; 'trimtab drift' names them");
-    private static final SystemAlarm NOT_SUSPENDED = new SystemAlarm("suspended-can-attach", SystemAlarm.Severity.MAJOR, "a suspended card can attach, because the database has an active document for it; 'trimtab drift' names it");
+    private static final SystemAlarm UNREADABLE = new SystemAlarm(
+            "unreadable-documents",
+            SystemAlarm.Severity.MINOR,
+            "the documents of some subscribers cannot be understood; 'trimtab drift' names them");
+    private static final SystemAlarm NOT_SUSPENDED = new SystemAlarm(
+            "suspended-can-attach",
+            SystemAlarm.Severity.MAJOR,
+            "a suspended card can attach, because the database has an active document for it; 'trimtab drift' names it");
 
     private final Function<TargetId, TargetClient> clients;
 
@@ -64,8 +70,12 @@ final class DatabaseInspector implements Inspector {
                         compare(object, found).ifPresent(differences::add);
                     } catch (SubscriberDocument.UnreadableException e) {
                         boolean evades = Subscriber.of(object.body()).isSuspended() && found.isActive();
-differences.add(difference(object, (evades ? "it can attach: " : "") + found.describe(e), evades ? "suspended" : "a subscriber"));
-problems.computeIfAbsent(wanted.getKey(), _ -> new HashSet<>()).add(evades ? NOT_SUSPENDED : UNREADABLE);
+                        differences.add(difference(
+                                object,
+                                (evades ? "it can attach: " : "") + found.describe(e),
+                                evades ? "suspended" : "a subscriber"));
+                        problems.computeIfAbsent(wanted.getKey(), _ -> new HashSet<>())
+                                .add(evades ? NOT_SUSPENDED : UNREADABLE);
                     }
                 }
             }
@@ -101,8 +111,8 @@ problems.computeIfAbsent(wanted.getKey(), _ -> new HashSet<>()).add(evades ? NOT
     }
 
     Set<SystemAlarm> alarms(TargetId target, URI database) {
- return faults.getOrDefault(target, Map.of()).getOrDefault(database, Set.of());
- }
+        return faults.getOrDefault(target, Map.of()).getOrDefault(database, Set.of());
+    }
 
     /** The subscribers of a configuration, by database and IMSI. */
     private static Map<URI, Map<String, WantedObject>> subscribers(JsonNode configuration)
@@ -170,8 +180,8 @@ problems.computeIfAbsent(wanted.getKey(), _ -> new HashSet<>()).add(evades ? NOT
                         "the document " + document.toJson().replaceFirst("(?s)(.{200}).+", "$1..."),
                         "its imsi is no string of 14 or 15 digits");
             } else if (client.isOfOthers(database.address(), imsi)) {
-result.count("subscribers of other targets");
-} else {
+                result.count("subscribers of other targets");
+            } else {
                 imsis.add(imsi);
             }
         }

@@ -1,16 +1,16 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.Comparator;
-import java.util.Set;
 import com.mongodb.client.model.InsertOneModel;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.WriteModel;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -177,7 +177,9 @@ final class DocumentWrites {
             }
         }
         Map<String, Session> byDnn = new LinkedHashMap<>();
-        sessions.stream().sorted(Comparator.comparing(session -> NEVER_DEFAULT.contains(session.dnn()))).forEach(session -> byDnn.put(session.dnn(), session));
+        sessions.stream()
+                .sorted(Comparator.comparing(session -> NEVER_DEFAULT.contains(session.dnn())))
+                .forEach(session -> byDnn.put(session.dnn(), session));
         slice.put(
                 "session",
                 merge(

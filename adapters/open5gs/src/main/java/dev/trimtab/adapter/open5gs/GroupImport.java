@@ -111,8 +111,16 @@ final class GroupImport {
                 .filter(domain -> domain.path("dnn").asText().equals(session.dnn())
                         && (session.address().isEmpty()
                                 || contains(domain.path("subnet").asText(), session.address())))
-                .map(domain -> domain.path("ip-domain-id").asText()).sorted().toList();
-        return fitting.stream().filter(earlier::contains).findFirst().or(() -> fitting.stream().filter(domain -> groupsBySettings.containsKey(new Settings(database, session.withoutAddresses(), domain))).findFirst())
+                .map(domain -> domain.path("ip-domain-id").asText())
+                .sorted()
+                .toList();
+        return fitting.stream()
+                .filter(earlier::contains)
+                .findFirst()
+                .or(() -> fitting.stream()
+                        .filter(domain -> groupsBySettings.containsKey(
+                                new Settings(database, session.withoutAddresses(), domain)))
+                        .findFirst())
                 .orElseGet(() -> fitting.isEmpty() ? addDomain(session) : fitting.getFirst());
     }
 
@@ -125,7 +133,8 @@ final class GroupImport {
                 session.address().isEmpty() ? USUAL_SUBNET : session.address().replaceFirst("\\d+\\.\\d+$", "0.0/16");
         return domains.add(session.dnn())
                 .put("dnn", session.dnn())
-                .put("subnet", subnet).put("mtu", USUAL_MTU)
+                .put("subnet", subnet)
+                .put("mtu", USUAL_MTU)
                 .put("description", "Imported. The subnet and the MTU are guesses: compare them with smf.yaml.")
                 .path("ip-domain-id")
                 .asText();

@@ -1,9 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.HashSet;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -18,16 +14,20 @@ import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.Ownership;
 import dev.trimtab.adapter.kit.objects.SystemClient;
 import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +120,9 @@ final class Open5gsClient implements SystemClient {
         List<DestructiveEffect> effects = new ArrayList<>();
         Set<Path> moved = moved(changes);
         for (ObjectChange change : changes) {
-            if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _) && isSubscriber(before) && !moved.contains(before.origin())) {
+            if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)
+                    && isSubscriber(before)
+                    && !moved.contains(before.origin())) {
                 effects.add(
                         effect(before, "deletes the subscriber %s, with the fields that the model does not describe"));
             } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
@@ -164,7 +166,8 @@ final class Open5gsClient implements SystemClient {
             case ObjectChange.Added _, ObjectChange.Released _ -> false;
         });
         if (!moved(changes).isEmpty()) {
-            return List.of("The subscribers are copied to the new database. The old one keeps its documents, and Trimtab no longer manages them.");
+            return List.of(
+                    "The subscribers are copied to the new database. The old one keeps its documents, and Trimtab no longer manages them.");
         }
         return hasSessions ? List.of(TargetClient.SESSION_LASTS) : List.of();
     }

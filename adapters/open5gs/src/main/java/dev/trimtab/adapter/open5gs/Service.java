@@ -36,7 +36,10 @@ record Service(URI database, boolean is4g, boolean isEnabled, String domain, boo
             URI database = core.databases().get(generation);
             if (database == null) {
                 if (slice.has("device-group")) { // otherwise its subscribers would be deleted
-                    var refusal = new UntranslatableException(slice.path().child("connectivity-service"), generation, "the site has no core-" + generation + "/endpoint; it may be the same database");
+                    var refusal = new UntranslatableException(
+                            slice.path().child("connectivity-service"),
+                            generation,
+                            "the site has no core-" + generation + "/endpoint; it may be the same database");
                     core.addresses().forEach(address -> refuse.accept(address, refusal));
                 }
                 continue;

@@ -89,8 +89,7 @@ final class SiteImport {
             card.put(CardTranslation.STATUS, "suspended");
         }
         device = device == null
-                ? devices.add("sim-" + imsi)
-                        .put("sim-card", card.path("sim-id").asText())
+                ? devices.add("sim-" + imsi).put("sim-card", card.path("sim-id").asText())
                 : device;
         setGroups(database, device, held.sessions());
         if (!site.has("imsi-definition")) {
@@ -127,8 +126,13 @@ final class SiteImport {
                     "a bit rate" + of + " is missing, no int32, or no whole kbit/s");
             if (!session.address().isEmpty()) {
                 require(ADDRESS.matcher(session.address()).matches(), "the fixed address" + of + " is no IPv4 address");
-                require(ownAddresses.add(session.address()), "it has the fixed address " + session.address() + " in several sessions; keep it in only one of them");
-require(addresses.getOrDefault(session.address(), device).equals(device), "another subscriber has the fixed address " + session.address() + " too");
+                require(
+                        ownAddresses.add(session.address()),
+                        "it has the fixed address " + session.address()
+                                + " in several sessions; keep it in only one of them");
+                require(
+                        addresses.getOrDefault(session.address(), device).equals(device),
+                        "another subscriber has the fixed address " + session.address() + " too");
                 require(
                         !groups.isInPool(session.address()),
                         "the fixed address " + session.address() + " is inside a pool-range");

@@ -1,8 +1,5 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,6 +8,9 @@ import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,7 +120,10 @@ record Subscriber(
 
     /** Its fixed addresses, and the networks behind it. */
     Set<String> addresses() {
-        return sessions.stream().flatMap(session -> Stream.concat(Stream.of(session.address()), session.networks().stream())).filter(address -> !address.isEmpty()).collect(Collectors.toSet());
+        return sessions.stream()
+                .flatMap(session -> Stream.concat(Stream.of(session.address()), session.networks().stream()))
+                .filter(address -> !address.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     boolean hasMsisdnOf(Subscriber held) {

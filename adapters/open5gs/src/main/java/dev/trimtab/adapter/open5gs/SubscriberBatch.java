@@ -32,7 +32,7 @@ final class SubscriberBatch implements Batch {
     private final URI address;
     private final Consumer<List<Path>> onSuspended;
     private final Map<String, Put> puts = new LinkedHashMap<>();
-    
+
     private final Set<String> deletes = new LinkedHashSet<>();
     private final List<Path> suspended = new ArrayList<>();
     private boolean hasConnection;
@@ -59,7 +59,8 @@ final class SubscriberBatch implements Batch {
 
     @Override
     public void release(ObjectKey key, Optional<WantedObject> original) {
-        original.ifPresent(object -> puts.put(key.name(), new Put(Subscriber.of(object.body()), object.origin(), true)));
+        original.ifPresent(
+                object -> puts.put(key.name(), new Put(Subscriber.of(object.body()), object.origin(), true)));
     }
 
     /** A card that moves to a site with another address of this database keeps its document. */
@@ -179,8 +180,8 @@ final class SubscriberBatch implements Batch {
     private Optional<WriteModel<BsonDocument>> update(SubscriberDocument found, Subscriber wanted)
             throws BackendException {
         Optional<Subscriber> accepted = accepted(found.imsi());
-        boolean isRepair =
-                accepted.filter(before -> before.isHeldBy(wanted) && wanted.isHeldBy(before)).isPresent();
+        boolean isRepair = accepted.filter(before -> before.isHeldBy(wanted) && wanted.isHeldBy(before))
+                .isPresent();
         Subscriber held;
         try {
             held = found.read();

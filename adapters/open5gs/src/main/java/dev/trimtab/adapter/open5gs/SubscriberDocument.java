@@ -58,7 +58,8 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
 
     /** Whether the core finds a document. */
     boolean isActive() {
-        return documents.stream().anyMatch(document -> Fields.text(document, "imsi").equals(imsi));
+        return documents.stream()
+                .anyMatch(document -> Fields.text(document, "imsi").equals(imsi));
     }
 
     BsonDocument document() {
@@ -158,6 +159,7 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
 
     /** For people. */
     String describe(UnreadableException problem) {
-        return "the document of " + imsi + " cannot be understood and is left alone: " + problem.getMessage() + "; repair or delete it in the database";
+        return "the document of " + imsi + " cannot be understood and is left alone: " + problem.getMessage()
+                + "; repair or delete it in the database";
     }
 }

@@ -1,11 +1,8 @@
 package dev.trimtab.adapter.open5gs;
 
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import java.util.Set;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Remark;
@@ -21,12 +18,15 @@ import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads and writes the subscribers of one target. */
 final class TargetClient implements SystemClient {
@@ -97,8 +97,12 @@ final class TargetClient implements SystemClient {
     /** The IMSIs of the sites that are moving from a database to another. A typing error in an endpoint must not empty the old one. */
     Set<String> leaving(URI database) {
         return ConfigNode.root(configured).entries(Core.SITES, "site-id").stream()
-                .filter(site -> Core.find(site).filter(core -> !core.addresses().contains(database)).isPresent()
-                        && shared.context().accepted(Core.connection(target.value(), site, database)).isPresent())
+                .filter(site -> Core.find(site)
+                                .filter(core -> !core.addresses().contains(database))
+                                .isPresent()
+                        && shared.context()
+                                .accepted(Core.connection(target.value(), site, database))
+                                .isPresent())
                 .flatMap(site -> site.entries("sim-card", "sim-id").stream())
                 .flatMap(card -> card.optionalText("imsi").stream())
                 .collect(Collectors.toSet());
@@ -172,10 +176,12 @@ final class TargetClient implements SystemClient {
         requireSameCard(found, wanted);
         boolean isMasked = wanted.secrets() != null && wanted.secrets().k().equals(Secrets.MASK);
         if (!(isMasked || held.keys().equals(wanted.keys())) || !held.amf().equals(wanted.amf())) {
-            throw new BackendRefusedException("the database has the subscriber " + found.imsi() + " with another OPc, OP or AMF" + IMPORT_IT);
+            throw new BackendRefusedException(
+                    "the database has the subscriber " + found.imsi() + " with another OPc, OP or AMF" + IMPORT_IT);
         }
         if (!wanted.addresses().containsAll(held.addresses())) {
-            throw new BackendRefusedException("the database has the subscriber " + found.imsi() + " with a fixed address or network that its device lacks" + IMPORT_IT);
+            throw new BackendRefusedException("the database has the subscriber " + found.imsi()
+                    + " with a fixed address or network that its device lacks" + IMPORT_IT);
         }
         if (held.sessions().size() > wanted.sessions().size()) {
             throw new BackendRefusedException("the database has the subscriber " + found.imsi()
@@ -213,20 +219,27 @@ final class TargetClient implements SystemClient {
         added.forEach(object -> verbs.put(object.key(), "create"));
         if (!added.isEmpty()) {
             Map<ObjectKey, JsonNode> found = find(endpoint, added);
-            added.stream().filter(object -> found.containsKey(object.key())).forEach(object -> verbs.put(object.key(), adoption(object, Objects.requireNonNull(found.get(object.key())))));
+            added.stream()
+                    .filter(object -> found.containsKey(object.key()))
+                    .forEach(object ->
+                            verbs.put(object.key(), adoption(object, Objects.requireNonNull(found.get(object.key())))));
         }
         // A preview sees one database, so it cannot tell a site that moves from one that is deleted. The effects do.
-        String removal = deletes.stream().anyMatch(key -> key.kind().equals(Core.CONNECTION)) ? "stop managing" : "delete";
+        String removal =
+                deletes.stream().anyMatch(key -> key.kind().equals(Core.CONNECTION)) ? "stop managing" : "delete";
         deletes.stream().filter(key -> key.kind().equals(Subscriber.KIND)).forEach(key -> verbs.put(key, removal));
         var text = new StringBuilder();
-        verbs.forEach((key, verb) -> text.append(verb).append(" subscriber ").append(key.name()).append('\n'));
+        verbs.forEach((key, verb) ->
+                text.append(verb).append(" subscriber ").append(key.name()).append('\n'));
         return Optional.of(text.toString());
     }
 
     private static String adoption(WantedObject object, JsonNode found) {
         Subscriber wanted = Subscriber.of(object.body());
         Subscriber held = Subscriber.of(found);
-        return wanted.sessions().equals(held.sessions()) && wanted.isSuspended() == held.isSuspended() ? "adopt" : "adopt and change";
+        return wanted.sessions().equals(held.sessions()) && wanted.isSuspended() == held.isSuspended()
+                ? "adopt"
+                : "adopt and change";
     }
 
     @Override

@@ -67,8 +67,7 @@ final class Unsupported {
     }
 
     /** @param adapters the target's others send radio shares and the fabric */
-    static void mark(ConfigNode configuration, ConfigNode site, Set<String> adapters)
-            throws UntranslatableException {
+    static void mark(ConfigNode configuration, ConfigNode site, Set<String> adapters) throws UntranslatableException {
         site.container("imsi-definition").notSent("mcc", YAML);
         site.container("imsi-definition").notSent("mnc", YAML);
         site.container("connectivity-service")

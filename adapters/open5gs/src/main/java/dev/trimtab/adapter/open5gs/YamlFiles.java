@@ -1,11 +1,11 @@
 package dev.trimtab.adapter.open5gs;
 
-import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
-import com.google.common.net.InetAddresses;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.net.InetAddresses;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.plugin.aether.v2_1.Ipv4Range;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +91,10 @@ final class YamlFiles {
                     .map(range -> quoted(range.key("first") + "-" + range.key("last")))
                     .distinct()
                     .toList();
-            pools.add("{subnet: %s, gateway: %s%s%s}".formatted(subnet, gateway(subnet),
+            pools.add("{subnet: %s, gateway: %s%s%s}"
+                    .formatted(
+                            subnet,
+                            gateway(subnet),
                             dnns.size() == 1 ? ", dnn: " + dnns.getFirst() : "",
                             ranges.isEmpty() ? "" : ", range: " + ranges));
         });
@@ -100,7 +103,8 @@ final class YamlFiles {
 
     /** The first address, as in the samples. Without a gateway the pool would give it to a device. */
     private static String gateway(String subnet) {
-        return InetAddresses.fromInteger((int) (Ipv4Range.of(subnet).first() + 1)).getHostAddress();
+        return InetAddresses.fromInteger((int) (Ipv4Range.of(subnet).first() + 1))
+                .getHostAddress();
     }
 
     /** The SMF has one list of name servers and one MTU for all DNNs. */

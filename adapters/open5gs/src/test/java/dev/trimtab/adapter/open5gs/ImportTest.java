@@ -1,9 +1,9 @@
 package dev.trimtab.adapter.open5gs;
 
-import com.mongodb.client.model.Filters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.fixtures.open5gs.Operator;
@@ -108,8 +108,7 @@ class ImportTest extends DatabaseFixture {
                         "07: it has no slice",
                         "09: there are 2 documents",
                         "10: subscriber_status bars it");
-        assertThat(acme.at("").path("sim-card").findValuesAsText("imsi"))
-                .containsExactly(Operator.imsi(0));
+        assertThat(acme.at("").path("sim-card").findValuesAsText("imsi")).containsExactly(Operator.imsi(0));
         assertThat(documents()).isEqualTo(before);
     }
 
@@ -128,8 +127,7 @@ class ImportTest extends DatabaseFixture {
 
         assertThat(acme.at("/device-group/0").findValuesAsText("device-id"))
                 .containsExactly("sim-" + Operator.imsi(0), "sim-" + Operator.imsi(2), "sim-" + Operator.imsi(3));
-        assertThat(acme.at("/device-group/1").findValuesAsText("device-id"))
-                .containsExactly("sim-" + Operator.imsi(1));
+        assertThat(acme.at("/device-group/1").findValuesAsText("device-id")).containsExactly("sim-" + Operator.imsi(1));
         assertThat(documents()).isEqualTo(before);
     }
 

@@ -164,9 +164,11 @@ class SubscribersTest extends DatabaseFixture {
         Configuration first = acme.configuration();
         List<String> before = documents();
 
-        for (String endpoint : List.of(mongo.endpoint(database).replace("127.0.0.1", "localhost"), mongo.endpoint(database + "-typo"))) {
+        for (String endpoint : List.of(
+                mongo.endpoint(database).replace("127.0.0.1", "localhost"), mongo.endpoint(database + "-typo"))) {
             acme.set("/connectivity-service/core-5g", "{'endpoint': '%s'}".formatted(endpoint));
-            assertThat(adapter.effectAnalyzer().orElseThrow().effects(ACME, first, acme.configuration(), false)).isEmpty();
+            assertThat(adapter.effectAnalyzer().orElseThrow().effects(ACME, first, acme.configuration(), false))
+                    .isEmpty();
             apply();
             assertThat(documents()).isEqualTo(before);
             undoTo(first);
@@ -205,8 +207,9 @@ class SubscribersTest extends DatabaseFixture {
 
     @Test
     void foreignSubscribersAreNotTakenOver() {
-        subscribers.insertMany(List.of(Operator.subscriber(1), Operator.subscriber(2), Operator.subscriber(3), Operator.subscriber(5)));
-edit(5, Updates.set("security.opc", Operator.k(9)));
+        subscribers.insertMany(List.of(
+                Operator.subscriber(1), Operator.subscriber(2), Operator.subscriber(3), Operator.subscriber(5)));
+        edit(5, Updates.set("security.opc", Operator.k(9)));
         edit(1, Updates.set("security.k", Operator.k(9)));
         edit(2, Updates.push("slice.0.session", Operator.session("ims")));
         edit(3, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.5"));
@@ -214,8 +217,8 @@ edit(5, Updates.set("security.opc", Operator.k(9)));
 
         assertRefused(fresh().addCard(4).addCard(1), "001010000000001 with another key");
         assertRefused(fresh().addCard(2), "more sessions than its groups give it");
-assertRefused(fresh().addCard(3), "a fixed address or network that its device lacks");
-assertRefused(fresh().addCard(5), "another OPc");
+        assertRefused(fresh().addCard(3), "a fixed address or network that its device lacks");
+        assertRefused(fresh().addCard(5), "another OPc");
         assertRefused(
                 fresh().addCard(4)
                         .set(

@@ -54,7 +54,9 @@ class TranslationTest {
     void suspensionOfAMistypedCardIsNotInEffect() {
         acme.add("", "sim-card", "{'sim-id': 'typo', 'trimtab-sim-cards:status': 'suspended'}");
 
-        assertThat(remarks(acme.configuration())).anyMatch(remark -> remark.status() == Remark.Status.NOT_SENT && remark.reason().contains("has no IMSI"));
+        assertThat(remarks(acme.configuration()))
+                .anyMatch(remark -> remark.status() == Remark.Status.NOT_SENT
+                        && remark.reason().contains("has no IMSI"));
     }
 
     @Test

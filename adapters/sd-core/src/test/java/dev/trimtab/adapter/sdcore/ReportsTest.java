@@ -1,18 +1,18 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.codec.SetExtension;
-import dev.trimtab.proto.v1.StateOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.AdapterServer;
 import dev.trimtab.adapter.kit.AdapterSettings;
+import dev.trimtab.codec.SetExtension;
 import dev.trimtab.fixtures.Followed;
 import dev.trimtab.fixtures.GnmiTestClient;
 import dev.trimtab.fixtures.sdcore.Kind;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import dev.trimtab.proto.gnmi.SubscriptionList.Mode;
+import dev.trimtab.proto.v1.StateOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,9 @@ class ReportsTest {
     void subscriptionMayLeaveOutTheConfiguration() {
         Followed state = client.follow("/site", Mode.STREAM, SetExtension.of(StateOnly.getDefaultInstance()));
 
-        await().until(() -> site.isSynced() && state.isSynced() && state.leaves().keySet().stream().anyMatch(leaf -> leaf.endsWith("/readiness/ready")));
+        await().until(() -> site.isSynced()
+                && state.isSynced()
+                && state.leaves().keySet().stream().anyMatch(leaf -> leaf.endsWith("/readiness/ready")));
         assertThat(site.leaves().keySet()).anyMatch(leaf -> leaf.endsWith("/imsi"));
         assertThat(state.leaves().keySet()).noneMatch(leaf -> leaf.matches(".*/sim-card.*/imsi"));
     }

@@ -103,7 +103,8 @@ public final class KeyRewrite implements Controller {
     Duration poll() {
         followKeyFile();
         try {
-            store.copyKeyring(); // first too: an earlier key file must not open the snapshots while a step keeps failing
+            store.copyKeyring(); // first too: an earlier key file must not open the snapshots while a step keeps
+            // failing
             DataKey active = keyring.active();
             status = keyring.hasOlderKeys() ? advance(active) : at(active, Stage.DONE, 100);
             store.copyKeyring();

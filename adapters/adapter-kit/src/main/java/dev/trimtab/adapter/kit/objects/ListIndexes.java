@@ -3,10 +3,8 @@ package dev.trimtab.adapter.kit.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.model.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The indexes of the lists that are read in the configurations of one target. Not thread-safe. */
 final class ListIndexes {
@@ -39,12 +37,11 @@ final class ListIndexes {
 
     /** Frees the indexes of lists inside entries, except the long ones that were read lately. Those of the outermost lists stay too. */
     void trim() {
-round++;
-longLists.values().removeIf(last -> round - last > ROUNDS_KEPT);
+        round++;
+        longLists.values().removeIf(last -> round - last > ROUNDS_KEPT);
         indexes.keySet()
                 .removeIf(place -> !longLists.containsKey(place)
                         && place.parent.elements().stream()
                                 .anyMatch(element -> !element.keys().isEmpty()));
-        
     }
 }

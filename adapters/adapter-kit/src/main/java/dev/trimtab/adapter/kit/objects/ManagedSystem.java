@@ -404,7 +404,9 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     private List<WantedObject> wantedObjects(TargetId target) {
-        return isSettled(target) ? ledgers.of(target).settled(address) : wanted(target).all();
+        return isSettled(target)
+                ? ledgers.of(target).settled(address)
+                : wanted(target).all();
     }
 
     private void letChangesPass() {

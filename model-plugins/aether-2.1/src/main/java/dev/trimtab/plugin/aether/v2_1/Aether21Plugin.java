@@ -45,7 +45,8 @@ public final class Aether21Plugin implements ModelPlugin {
 
     @Override
     public Set<Path> validatedPaths() {
-        return Set.of(RadioShares.PATH, FabricClassifiers.PATH, PoolRanges.RANGE, PoolRanges.FIXED, DatabaseEndpoints.PATH);
+        return Set.of(
+                RadioShares.PATH, FabricClassifiers.PATH, PoolRanges.RANGE, PoolRanges.FIXED, DatabaseEndpoints.PATH);
     }
 
     @Override

@@ -80,7 +80,11 @@ public final class AlarmCommands implements FeatureCommands {
         var id = show.argument("ALARM", "as the list shows it");
         show.printsJson(api -> Call.of(AlarmsApi.GET_ALARM, id.get()).json(api), Outline::lines);
 
-        setState(alarms.verb("ack", "Acknowledges an alarm, to show that you are working on it. It still counts as open."), "ack", "acknowledged");
+        setState(
+                alarms.verb(
+                        "ack", "Acknowledges an alarm, to show that you are working on it. It still counts as open."),
+                "ack",
+                "acknowledged");
         setState(
                 alarms.verb(
                         "close",

@@ -36,8 +36,8 @@ final class ConfigFolder {
             }
             Path twin = written.put(entry.getKey().toLowerCase(Locale.ROOT), file);
             if (twin != null && Files.exists(file) && Files.isSameFile(twin, file)) {
-                throw new WrongInputException(twin + " and " + file
-                        + " are the same file here: export to a case-sensitive file system");
+                throw new WrongInputException(
+                        twin + " and " + file + " are the same file here: export to a case-sensitive file system");
             }
             if (!entry.getValue().equals(old.get(entry.getKey()))) {
                 Files.createDirectories(file.getParent());

@@ -94,7 +94,8 @@ final class FolderCommands {
         var targets = targets(command);
         var prune = command.flag("--prune", "also deletes values that are not in the files");
         var out = command.optionOf("--out FILE", "saves the plan; its secrets stay sealed", Path.class);
-        var exitCode = command.flag("--exit-code", "the exit code is " + ExitCode.DIFFERENT + " if there is a difference");
+        var exitCode =
+                command.flag("--exit-code", "the exit code is " + ExitCode.DIFFERENT + " if there is a difference");
         command.runs(api -> {
             FolderListing listing = listingWithFiles(folder.get(), targets.get());
             var body = new PlanRequestDto(listing.files(), listing.special(), prune.get());

@@ -44,19 +44,23 @@ public final class GitCommands implements FeatureCommands {
                 "Shows the repositories with their commits, errors and latched values, and the targets that are not restored.");
         git.prints(_ -> Call.of(GitopsApi.LIST_REPOSITORIES), GitText::repositories);
         ShowVerb.addTo(git, repositoryNames(), "repository", "NAME");
-        sync(git.verb("sync", "Fetches, applies and writes back now. The exit code is 1 if the repository has an error afterwards."));
-        release(git.verb(
-                "release",
-                "Resumes delivery and write-back for a target that a recovery did not restore. For administrators only.",
-                "Its backends and its repository get its current configuration. If the target is still empty, they lose their copy of its configuration."));
-        KeyCommand.declare(git.verb(
-                "key", "Prints the public key for sealing secrets; saves or replaces the sealing key."));
+        sync(git.verb(
+                "sync",
+                "Fetches, applies and writes back now. The exit code is 1 if the repository has an error afterwards."));
+        release(
+                git.verb(
+                        "release",
+                        "Resumes delivery and write-back for a target that a recovery did not restore. For administrators only.",
+                        "Its backends and its repository get its current configuration. If the target is still empty, they lose their copy of its configuration."));
+        KeyCommand.declare(
+                git.verb("key", "Prints the public key for sealing secrets; saves or replaces the sealing key."));
     }
 
     private static void sync(Declaration sync) {
         var name = sync.argument("NAME", "the repository");
         var rewrite = sync.flag(
-                "--accept-rewrite", "accepts a rewritten branch: values that Git owns are deleted if the branch lacks them");
+                "--accept-rewrite",
+                "accepts a rewritten branch: values that Git owns are deleted if the branch lacks them");
         sync.prints(
                 _ -> Call.of(GitopsApi.SYNC_REPOSITORY, name.get()).body(new SyncRequestDto(rewrite.get())),
                 GitText::repository,
@@ -89,8 +93,8 @@ public final class GitCommands implements FeatureCommands {
         var credentials = recover.option("--credentials NAME", "the name of the credentials for the repository");
         var key = recover.optionOf(
                 "--sealing-key FILE", "as 'git key --save' wrote it; needed if there are secrets", Path.class);
-        var inherits = recover.flag(
-                "--inherit-bindings", "gives existing accounts the restored bindings that name them");
+        var inherits =
+                recover.flag("--inherit-bindings", "gives existing accounts the restored bindings that name them");
         var allocates = recover.flag(
                 "--allocate-again", "allocates new values for service instances whose files lack an allocated leaf");
         recover.prints(

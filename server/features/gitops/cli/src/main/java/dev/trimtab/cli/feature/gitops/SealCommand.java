@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code seal PATH}. */
 @Command(
         name = "seal",
-        description = "Encrypts a secret for one leaf, so that you can put it in a file. Only the server can decrypt it.",
+        description =
+                "Encrypts a secret for one leaf, so that you can put it in a file. Only the server can decrypt it.",
         footer = {"", "The command asks for the secret, or reads it from standard input without the last line break."})
 final class SealCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -38,7 +39,10 @@ final class SealCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "PATH", description = "the leaf, with all its keys")
     private ConfigPath path = ConfigPath.ROOT;
 
-    @Option(names = "--public-key", paramLabel = "KEY", description = "the key that 'git key' prints; with it, the command needs no server")
+    @Option(
+            names = "--public-key",
+            paramLabel = "KEY",
+            description = "the key that 'git key' prints; with it, the command needs no server")
     private String publicKey = "";
 
     @Option(names = "--json", description = "the secret is JSON, such as the values of a leaf-list")

@@ -50,7 +50,8 @@ public final class LoopCommands implements FeatureCommands {
         setMode(loops.verb("propose", "Makes a loop's changes wait for a reviewer."), "propose");
         setMode(loops.verb("resume", "Lets a loop commit its changes."), "active");
 
-        Declaration release = loops.verb("release", "Lets a loop change leaves again that it must leave alone after a person's change.");
+        Declaration release = loops.verb(
+                "release", "Lets a loop change leaves again that it must leave alone after a person's change.");
         var released = loop(release);
         release.tells(
                 _ -> Call.of(LoopsApi.RELEASE_LOOP, released.get()),

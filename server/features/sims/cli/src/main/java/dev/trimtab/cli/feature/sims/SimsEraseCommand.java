@@ -39,8 +39,7 @@ final class SimsEraseCommand {
         verb.runs(api -> {
             boolean asks = !dryRun.get() && !yes.get();
             if (asks && !terminal.isInteractive()) {
-                throw new WrongInputException(
-                        "erased keys cannot be restored; give --yes, or preview with --dry-run");
+                throw new WrongInputException("erased keys cannot be restored; give --yes, or preview with --dry-run");
             }
             var action = approval.addTo(Call.at(TargetsApi.CALL_ACTION, site.target(), site.path("erase-sim-keys")));
             if (asks) {

@@ -31,7 +31,9 @@ final class SimsImportCommand {
         var group =
                 verb.optionOf("--group GROUP", "makes the devices, and puts them into this device group", String.class);
         var status = verb.optionOf(
-                "--status STATUS", "in-stock or active: the status for new cards, and for cards that are in stock", String.class);
+                "--status STATUS",
+                "in-stock or active: the status for new cards, and for cards that are in stock",
+                String.class);
         var op = verb.optionOf(
                 "--op-file FILE",
                 "a file with the operator's code OP, for cards that come without OPc; - for standard input",
