@@ -68,12 +68,13 @@ abstract class DatabaseFixture {
         core = new SimulatedOpen5gs(subscribers);
         context = new FakeContext(Enterprise.MODEL, folder);
         acme = new Enterprise(mongo.endpoint(database));
-        startAdapter();
+        adapter = startAdapter();
     }
 
-    void startAdapter() throws IOException {
-        adapter = new Open5gsAdapter().start(context);
-        adapter.resume(Map.of());
+    Backend startAdapter() throws IOException {
+        Backend started = new Open5gsAdapter().start(context);
+        started.resume(Map.of());
+        return started;
     }
 
     @AfterEach

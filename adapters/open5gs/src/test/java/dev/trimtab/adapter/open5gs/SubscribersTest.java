@@ -113,13 +113,7 @@ class SubscribersTest extends DatabaseFixture {
         Configuration without = acme.configuration();
         acme.addCard(1).set("/sim-card/0/trimtab-sim-cards:keys", "{'first-sqn': '000000000100'}");
         apply();
-        assertThat(subscribers
-                        .find()
-                        .first()
-                        .getDocument("security")
-                        .getInt64("sqn")
-                        .getValue())
-                .isEqualTo(256);
+        assertThat(subscribers.countDocuments(Filters.eq("security.sqn", 256))).isOne();
         assertAttaches(phone);
 
         subscribers.drop();
@@ -140,7 +134,7 @@ class SubscribersTest extends DatabaseFixture {
         assertThat(documents()).isEmpty();
         adapter.close();
         context.restore(backup);
-        startAdapter();
+        adapter = startAdapter();
         apply();
         assertAttaches(phone);
 
