@@ -10,8 +10,6 @@ import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.SystemAlarm;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
-import dev.trimtab.adapter.kit.objects.Translations;
-import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -118,14 +116,9 @@ final class DatabaseInspector implements Inspector {
     private static Map<URI, Map<String, WantedObject>> subscribers(JsonNode configuration)
             throws BackendRefusedException {
         Map<URI, Map<String, WantedObject>> all = new TreeMap<>();
-        try {
-            Translations.translate(new Open5gsTranslation(), configuration).stream()
-                    .filter(Open5gsClient::isSubscriber)
-                    .forEach(object -> all.computeIfAbsent(object.system(), _ -> new LinkedHashMap<>())
-                            .put(object.key().name(), object));
-        } catch (UntranslatableException e) {
-            throw new BackendRefusedException("the configuration has to be corrected first: " + e.getMessage());
-        }
+        Open5gsTranslation.subscribers(configuration)
+                .forEach(object -> all.computeIfAbsent(object.system(), _ -> new LinkedHashMap<>())
+                        .put(object.key().name(), object));
         return all;
     }
 

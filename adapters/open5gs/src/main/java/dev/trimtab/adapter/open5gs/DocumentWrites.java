@@ -1,7 +1,9 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.InsertOneModel;
 import com.mongodb.client.model.UpdateOneModel;
+import com.mongodb.client.model.Updates;
 import com.mongodb.client.model.WriteModel;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -103,6 +105,20 @@ final class DocumentWrites {
         return set.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new UpdateOneModel<>(filter, new BsonDocument("$set", set)));
+    }
+
+    /**
+     * Empty unless the card comes from a database that has counted further, as when this one is an older copy.
+     *
+     * @param elsewhere sequence numbers by {@link Secrets#card}
+     */
+    static Optional<WriteModel<BsonDocument>> raise(SubscriberDocument found, Map<String, Long> elsewhere) {
+        long number =
+                elsewhere.isEmpty() ? 0 : elsewhere.getOrDefault(found.secrets().card(found.imsi()), 0L);
+        return number > found.sequenceNumber()
+                ? Optional.of(new UpdateOneModel<>(
+                        Filters.eq(found.document().get("_id")), Updates.max("security.sqn", number)))
+                : Optional.empty();
     }
 
     private static BsonString name(String imsi, Subscriber subscriber) {

@@ -134,7 +134,7 @@ final class Open5gsClient implements SystemClient {
         return effects;
     }
 
-    /** The cards whose site leaves one database for another. Their documents stay; see {@link TargetClient#leaving}. */
+    /** The cards whose site leaves one database for another. Their documents stay; see {@link Relocation}. */
     private static Set<Path> moved(List<ObjectChange> changes) {
         Set<PathElement> leavingSites = new HashSet<>();
         Set<Path> added = new HashSet<>();
@@ -167,7 +167,12 @@ final class Open5gsClient implements SystemClient {
         });
         if (!moved(changes).isEmpty()) {
             return List.of(
-                    "The subscribers are copied to the new database. The old one keeps its documents, and Trimtab no longer manages them.");
+                    "The new endpoint must have the subscribers already. If it is another database, the old one keeps its documents, unmanaged.");
+        }
+        if (changes.stream()
+                .anyMatch(change ->
+                        change instanceof ObjectChange.Released(WantedObject before) && isSubscriber(before))) {
+            return List.of("Adopted subscribers stay in the database, and keep their service.");
         }
         return hasSessions ? List.of(TargetClient.SESSION_LASTS) : List.of();
     }

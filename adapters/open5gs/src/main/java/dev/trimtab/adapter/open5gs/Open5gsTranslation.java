@@ -3,9 +3,11 @@ package dev.trimtab.adapter.open5gs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.Omissions;
 import dev.trimtab.adapter.kit.objects.Translation;
+import dev.trimtab.adapter.kit.objects.Translations;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
 import dev.trimtab.adapter.kit.objects.Wanted;
 import dev.trimtab.adapter.kit.objects.WantedObject;
@@ -29,6 +31,17 @@ final class Open5gsTranslation implements Translation {
     private Open5gsTranslation(String target, Set<String> adapters) {
         this.target = target;
         this.adapters = adapters;
+    }
+
+    /** All that a configuration asks for. */
+    static List<WantedObject> subscribers(JsonNode configuration) throws BackendRefusedException {
+        try {
+            return Translations.translate(new Open5gsTranslation(), configuration).stream()
+                    .filter(Open5gsClient::isSubscriber)
+                    .toList();
+        } catch (UntranslatableException e) {
+            throw new BackendRefusedException("the configuration has to be corrected first: " + e.getMessage());
+        }
     }
 
     @Override

@@ -1,8 +1,10 @@
 package dev.trimtab.adapter.open5gs;
 
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.adapter.kit.objects.ClientContext;
+import dev.trimtab.adapter.kit.objects.Ownership;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.net.URI;
@@ -39,11 +41,12 @@ final class Owners {
                 .anyMatch(owner -> !owner.equals(target));
     }
 
-    /** Whether a target has this subscriber under another address of the same database. */
-    boolean isOwnedAtAlias(URI database, String imsi) {
+    /** How a target has got this subscriber under another address of the same database; empty if none has it there. */
+    Optional<Provenance> atAlias(URI database, String imsi) {
         return aliases(database)
-                .anyMatch(address ->
-                        context.accepted(Subscriber.key(address, imsi)).isPresent());
+                .flatMap(address -> context.ownership(Subscriber.key(address, imsi)).stream())
+                .map(Ownership::provenance)
+                .findAny();
     }
 
     /** The other databases in which a target has one of these subscribers. */
@@ -58,7 +61,8 @@ final class Owners {
                 .toList();
     }
 
-    private Stream<URI> aliases(URI database) {
+    /** The other addresses of a database. */
+    Stream<URI> aliases(URI database) {
         String address = database.toString();
         String identity = identities.get(address).orElse("");
         return identities.all().entrySet().stream()

@@ -18,7 +18,7 @@ import org.bson.BsonDocument;
 import org.bson.BsonNumber;
 
 /**
- * Keeps a card's sequence number from going back when its document is made anew. No update writes the number.
+ * Keeps a card's sequence number from going back when its document is made anew. No edit writes the number.
  *
  * <p>The highest number that was seen is noted in two places. The server's store outlives a lost database. A collection beside the
  * subscribers gets it at a deletion, and outlives a restore of the server. Thread-safe.
@@ -39,7 +39,7 @@ final class SequenceNumbers {
 
     /** Notes the numbers of those documents that exist. */
     void note(Collection<SubscriberDocument> documents) throws BackendException {
-        raise(numbers(documents));
+        raise(of(documents));
     }
 
     /** @param numbers by {@link Secrets#card} */
@@ -52,7 +52,7 @@ final class SequenceNumbers {
     /** Call it before these documents are deleted. */
     void keep(Database database, Collection<SubscriberDocument> documents) throws BackendException {
         List<WriteModel<BsonDocument>> writes = new ArrayList<>();
-        numbers(documents)
+        of(documents)
                 .forEach((card, number) -> writes.add(new UpdateOneModel<>(
                         Filters.eq(card), Updates.max("sqn", number), new UpdateOptions().upsert(true))));
         if (!writes.isEmpty()) {
@@ -83,7 +83,8 @@ final class SequenceNumbers {
         return seen.get(card).map(Long::parseLong).orElse(-1L);
     }
 
-    private static Map<String, Long> numbers(Collection<SubscriberDocument> documents) {
+    /** The numbers of those documents that exist, by {@link Secrets#card}. */
+    static Map<String, Long> of(Collection<SubscriberDocument> documents) {
         return documents.stream()
                 .filter(SubscriberDocument::exists)
                 .collect(Collectors.toMap(

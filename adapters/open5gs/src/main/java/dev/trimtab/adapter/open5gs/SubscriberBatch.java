@@ -63,18 +63,21 @@ final class SubscriberBatch implements Batch {
                 object -> puts.put(key.name(), new Put(Subscriber.of(object.body()), object.origin(), true)));
     }
 
-    /** A card that moves to a site with another address of this database keeps its document. */
+    /** A change of the address that is rolled back leaves the documents to the old address. */
     @Override
     public void delete(ObjectKey key) {
-        if (!shared.owners().isOwnedAtAlias(address, key.name())) {
+        if (accepted(key.name()).isPresent()
+                || shared.owners().atAlias(address, key.name()).isEmpty()) {
             deletes.add(key.name());
         }
     }
 
     @Override
     public void commit() throws BackendException {
-        if (!deletes.isEmpty()) {
-            deletes.removeAll(client.leaving(address));
+        if (!deletes.isEmpty() || puts.values().stream().anyMatch(Put::isRelease)) {
+            Set<String> leaving = client.relocation().leaving(address);
+            deletes.removeAll(leaving);
+            puts.entrySet().removeIf(put -> put.getValue().isRelease && leaving.contains(put.getKey()));
         }
         if (!hasConnection && puts.isEmpty() && deletes.isEmpty()) {
             return;
@@ -159,6 +162,8 @@ final class SubscriberBatch implements Batch {
         List<WriteModel<BsonDocument>> updates = new ArrayList<>();
         List<BsonValue> leftovers = new ArrayList<>();
         List<String> missing = new ArrayList<>();
+        Map<String, Long> elsewhere = client.numbersElsewhere(
+                address, imsis.stream().filter(imsi -> accepted(imsi).isEmpty()).toList());
         for (SubscriberDocument found : client.documents(database, imsis).values()) {
             Subscriber wanted = wanted(found.imsi());
             if (!wanted.isSuspended()) {
@@ -166,6 +171,7 @@ final class SubscriberBatch implements Batch {
             }
             if (found.exists()) {
                 update(found, wanted).ifPresent(updates::add);
+                DocumentWrites.raise(found, elsewhere).ifPresent(updates::add);
             } else if (!putOf(found.imsi()).isRelease) {
                 missing.add(found.imsi());
             }
@@ -212,7 +218,6 @@ final class SubscriberBatch implements Batch {
         for (String imsi : imsis) {
             first.put(secrets(imsi).card(imsi), secrets(imsi).firstSqn());
         }
-        client.followMove(address, imsis);
         Map<String, Long> numbers = shared.numbers().next(database, first);
         List<WriteModel<BsonDocument>> inserts = new ArrayList<>();
         for (String imsi : imsis) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
@@ -16,6 +17,7 @@ import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,10 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Reads and writes the subscribers of one target. */
 final class TargetClient implements SystemClient {
@@ -72,15 +72,18 @@ final class TargetClient implements SystemClient {
         return documents;
     }
 
-    /** Notes the present sequence numbers of cards that come from another database. One that is away has its last notes. */
-    void followMove(URI to, Collection<String> imsis) {
+    /** The present sequence numbers of cards that come from another database, by {@link Secrets#card}. They are noted too. */
+    Map<String, Long> numbersElsewhere(URI to, Collection<String> imsis) {
+        Map<String, Long> numbers = new HashMap<>();
         for (URI from : shared.owners().otherDatabases(target, to, imsis)) {
             try {
-                var _ = documents(connections.database(from), imsis);
+                SequenceNumbers.of(documents(connections.database(from), imsis).values())
+                        .forEach((card, number) -> numbers.merge(card, number, Math::max));
             } catch (BackendException _) {
-                // its own status says why
+                // A database that is down has only its last notes. Its own status says why.
             }
         }
+        return numbers;
     }
 
     @Override
@@ -94,18 +97,8 @@ final class TargetClient implements SystemClient {
         configured = configuration.subtree();
     }
 
-    /** The IMSIs of the sites that are moving from a database to another. A typing error in an endpoint must not empty the old one. */
-    Set<String> leaving(URI database) {
-        return ConfigNode.root(configured).entries(Core.SITES, "site-id").stream()
-                .filter(site -> Core.find(site)
-                                .filter(core -> !core.addresses().contains(database))
-                                .isPresent()
-                        && shared.context()
-                                .accepted(Core.connection(target.value(), site, database))
-                                .isPresent())
-                .flatMap(site -> site.entries("sim-card", "sim-id").stream())
-                .flatMap(card -> card.optionalText("imsi").stream())
-                .collect(Collectors.toSet());
+    Relocation relocation() {
+        return new Relocation(target, configured, shared.context(), shared.owners());
     }
 
     @Override
@@ -135,11 +128,12 @@ final class TargetClient implements SystemClient {
         return held;
     }
 
-    /** Refuses the subscribers that may not be adopted. */
+    /** Refuses the subscribers that may not be adopted. One that the adapter has created under another address stays its own. */
     @Override
     public Map<ObjectKey, JsonNode> find(URI endpoint, List<WantedObject> objects) throws BackendException {
         Database database = connect(endpoint);
         Map<ObjectKey, JsonNode> held = new HashMap<>();
+        List<String> missing = new ArrayList<>();
         for (List<WantedObject> portion : Database.portions(objects)) {
             Map<String, SubscriberDocument> documents = database.read(
                     portion.stream().map(object -> object.key().name()).toList());
@@ -149,13 +143,19 @@ final class TargetClient implements SystemClient {
                 if (isOfOthers(endpoint, found.imsi())) {
                     throw new BackendRefusedException(object.key() + " belongs to another target");
                 }
-                if (found.exists()) {
+                if (!found.exists()) {
+                    missing.add(found.imsi());
+                } else if (shared.owners()
+                        .atAlias(endpoint, found.imsi())
+                        .filter(Provenance.CREATED::equals)
+                        .isEmpty()) {
                     held.put(
                             object.key(),
                             adopt(found, Subscriber.of(object.body())).body());
                 }
             }
         }
+        relocation().requireCopied(endpoint, missing);
         return held;
     }
 
@@ -224,10 +224,10 @@ final class TargetClient implements SystemClient {
                     .forEach(object ->
                             verbs.put(object.key(), adoption(object, Objects.requireNonNull(found.get(object.key())))));
         }
-        // A preview sees one database, so it cannot tell a site that moves from one that is deleted. The effects do.
-        String removal =
-                deletes.stream().anyMatch(key -> key.kind().equals(Core.CONNECTION)) ? "stop managing" : "delete";
-        deletes.stream().filter(key -> key.kind().equals(Subscriber.KIND)).forEach(key -> verbs.put(key, removal));
+        // One database cannot tell a site that moves from one that is deleted. The effects of the change do.
+        if (deletes.stream().noneMatch(key -> key.kind().equals(Core.CONNECTION))) {
+            deletes.forEach(key -> verbs.put(key, "delete"));
+        }
         var text = new StringBuilder();
         verbs.forEach((key, verb) ->
                 text.append(verb).append(" subscriber ").append(key.name()).append('\n'));

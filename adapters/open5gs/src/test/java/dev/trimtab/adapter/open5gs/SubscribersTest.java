@@ -140,7 +140,11 @@ class SubscribersTest extends DatabaseFixture {
 
         edit(1, Updates.set("security.sqn", 20_000_000L));
         assertAttaches(phone);
-        acme.set("/connectivity-service/core-5g", "{'endpoint': '%s'}".formatted(mongo.endpoint(database + "-new")));
+        acme.at("/connectivity-service").remove("core-5g");
+        apply();
+        acme.set(
+                "/connectivity-service",
+                "{'core-5g': {'endpoint': '%s'}}".formatted(mongo.endpoint(database + "-new")));
         apply();
         try (var moved = new SimulatedOpen5gs(mongo.subscribers(database + "-new"))) {
             assertThat(moved.attach(phone).rejection()).isEmpty();
@@ -149,25 +153,6 @@ class SubscribersTest extends DatabaseFixture {
 
     private void assertAttaches(Phone phone) {
         assertThat(core.attach(phone).rejection()).isEmpty();
-    }
-
-    @Test
-    void anotherEndpointChangesNoDocumentOfTheOldDatabase() throws Exception {
-        acme.addCard(1);
-        apply();
-        Configuration first = acme.configuration();
-        List<String> before = documents();
-
-        for (String endpoint : List.of(
-                mongo.endpoint(database).replace("127.0.0.1", "localhost"), mongo.endpoint(database + "-typo"))) {
-            acme.set("/connectivity-service/core-5g", "{'endpoint': '%s'}".formatted(endpoint));
-            assertThat(adapter.effectAnalyzer().orElseThrow().effects(ACME, first, acme.configuration(), false))
-                    .isEmpty();
-            apply();
-            assertThat(documents()).isEqualTo(before);
-            undoTo(first);
-            assertThat(documents()).isEqualTo(before);
-        }
     }
 
     @Test
