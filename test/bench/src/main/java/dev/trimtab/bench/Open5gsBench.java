@@ -52,9 +52,10 @@ final class Open5gsBench {
             show.accept(TelemetryBench.row("open5gs.rate", "a group of " + CARDS, rate, "s", null, 5));
 
             var _ = send(rest, mongo, "small", 100);
+            double small = changeOneCard(rest, "small"); // first: the checks of a large target would slow it down
             var _ = send(rest, mongo, "large", 10 * CARDS);
             double large = changeOneCard(rest, "large");
-            double growth = large / changeOneCard(rest, "small");
+            double growth = large / small;
             show.accept(new Row(
                     "open5gs.change",
                     "one card of " + 10 * CARDS,
