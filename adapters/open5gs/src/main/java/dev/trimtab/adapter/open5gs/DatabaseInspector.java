@@ -36,10 +36,10 @@ final class DatabaseInspector implements Inspector {
             "unreadable-documents",
             SystemAlarm.Severity.MINOR,
             "the documents of some subscribers cannot be understood; 'trimtab drift' names them");
-    private static final SystemAlarm NOT_SUSPENDED = new SystemAlarm(
-            "suspended-can-attach",
+    private static final SystemAlarm CAN_ATTACH = new SystemAlarm(
+            "barred-card-can-attach",
             SystemAlarm.Severity.MAJOR,
-            "a suspended card can attach, because the database has an active document for it; 'trimtab drift' names it");
+            "a suspended or retired card can attach, because the database has an active document for it; 'trimtab drift' names it");
 
     private final Function<TargetId, TargetClient> clients;
 
@@ -73,13 +73,52 @@ final class DatabaseInspector implements Inspector {
                                 (evades ? "it can attach: " : "") + found.describe(e),
                                 evades ? "suspended" : "a subscriber"));
                         problems.computeIfAbsent(wanted.getKey(), _ -> new HashSet<>())
-                                .add(evades ? NOT_SUSPENDED : UNREADABLE);
+                                .add(evades ? CAN_ATTACH : UNREADABLE);
                     }
+                }
+            }
+        }
+        for (ConfigNode site : ConfigNode.root(accepted.json()).entries(Core.SITES, "site-id")) {
+            for (URI address : Core.find(site).map(Core::addresses).orElse(List.of())) {
+                for (ConfigNode card : retiredWithService(client, address, site)) {
+                    differences.add(new Difference(
+                            card.path().child("imsi"),
+                            new TextNode("it can attach; delete its document in " + address),
+                            new TextNode("retired")));
+                    problems.computeIfAbsent(address, _ -> new HashSet<>()).add(CAN_ATTACH);
                 }
             }
         }
         faults.put(target, problems);
         return differences;
+    }
+
+    /** The ledger has forgotten a retired card. Its document comes back with an older copy of the database. */
+    private static List<ConfigNode> retiredWithService(TargetClient client, URI address, ConfigNode site)
+            throws BackendException {
+        Map<String, ConfigNode> retired = new TreeMap<>();
+        for (ConfigNode card : site.entries("sim-card", "sim-id")) {
+            if (CardTranslation.status(card).equals("retired")
+                    && card.container(CardTranslation.KEYS).has("k")) {
+                retired.put(card.key("imsi"), card);
+            }
+        }
+        List<ConfigNode> cards = new ArrayList<>();
+        for (List<String> imsis : Database.portions(List.copyOf(retired.keySet()))) {
+            for (SubscriberDocument found :
+                    client.connections().database(address).read(imsis).values()) {
+                ConfigNode card = Objects.requireNonNull(retired.get(found.imsi()));
+                if (found.isActive()
+                        && found.secrets()
+                                .k()
+                                .equalsIgnoreCase(
+                                        card.container(CardTranslation.KEYS).key("k"))
+                        && !client.isClaimed(address, found.imsi())) {
+                    cards.add(card);
+                }
+            }
+        }
+        return cards;
     }
 
     private static Optional<Difference> compare(WantedObject object, SubscriberDocument found)

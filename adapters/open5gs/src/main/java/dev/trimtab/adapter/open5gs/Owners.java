@@ -34,6 +34,12 @@ final class Owners {
         }
     }
 
+    boolean has(TargetId target, URI database, String imsi) {
+        return context.owner(Subscriber.key(database, imsi))
+                .filter(target::equals)
+                .isPresent();
+    }
+
     /** Whether another target has this subscriber. */
     boolean isOfOthers(TargetId target, URI database, String imsi) {
         return Stream.concat(Stream.of(database), aliases(database))
@@ -53,11 +59,8 @@ final class Owners {
     List<URI> otherDatabases(TargetId target, URI database, Collection<String> imsis) {
         return identities.all().keySet().stream()
                 .map(URI::create)
-                .filter(address -> !address.equals(database)
-                        && imsis.stream()
-                                .anyMatch(imsi -> context.owner(Subscriber.key(address, imsi))
-                                        .filter(target::equals)
-                                        .isPresent()))
+                .filter(address ->
+                        !address.equals(database) && imsis.stream().anyMatch(imsi -> has(target, address, imsi)))
                 .toList();
     }
 

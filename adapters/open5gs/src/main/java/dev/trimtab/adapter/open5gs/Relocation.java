@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * The subscribers of one target that a configuration wants under another address than before. Their site has a new endpoint, or one
  * database has two addresses. Such a subscriber is adopted at the new address, and is not deleted at the old one.
  */
-record Relocation(TargetId target, JsonNode configuration, ClientContext context, Owners owners) {
+record Relocation(TargetId target, JsonNode configuration, ClientContext context, Owners owners, Set<URI> forgotten) {
     /** The IMSIs that are wanted elsewhere, and whose documents in this database must stay. */
     Set<String> leaving(URI database) throws BackendRefusedException {
         Set<URI> aliases = owners.aliases(database).collect(Collectors.toSet());
@@ -48,9 +48,9 @@ record Relocation(TargetId target, JsonNode configuration, ClientContext context
             long count = missing.stream()
                     .filter(imsi -> leaving.contains(imsi) && context.isClaimed(Subscriber.key(old, imsi)))
                     .count();
-            if (count > 0) {
+            if (count > 0 && !forgotten.contains(old)) {
                 throw new BackendRefusedException(
-                        "%s lacks %d subscribers of %s; check the endpoint, or copy the database first with mongodump and mongorestore"
+                        "%s lacks %d subscribers of %s; check the endpoint, or copy the database first. If the old one is gone for good, name it in the setting adapters.open5gs.forget"
                                 .formatted(database, count, old));
             }
         }

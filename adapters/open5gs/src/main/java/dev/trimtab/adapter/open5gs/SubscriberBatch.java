@@ -32,7 +32,6 @@ final class SubscriberBatch implements Batch {
     private final URI address;
     private final Consumer<List<Path>> onSuspended;
     private final Map<String, Put> puts = new LinkedHashMap<>();
-
     private final Set<String> deletes = new LinkedHashSet<>();
     private final List<Path> suspended = new ArrayList<>();
     private boolean hasConnection;
@@ -143,7 +142,7 @@ final class SubscriberBatch implements Batch {
                     && (accepted(found.imsi()).isPresent()
                             || DocumentWrites.id(found.imsi())
                                     .equals(found.document().get("_id")))) {
-                var _ = TargetClient.understand(found);
+                var _ = found.readOrRefuse();
                 own.add(found);
             }
         }
@@ -198,7 +197,7 @@ final class SubscriberBatch implements Batch {
             throw new BackendRefusedException(found.describe(e));
         }
         if (accepted.isEmpty()) {
-            TargetClient.requireSameCard(found, wanted); // it may have appeared since the kit looked
+            Adoption.requireSameCard(found, wanted); // it may have appeared since the kit looked
         }
         if (isRepair && wanted.secrets() == null && !(wanted.keys().equals(held.keys()) && wanted.hasMsisdnOf(held))) {
             throw awaitingKeys();

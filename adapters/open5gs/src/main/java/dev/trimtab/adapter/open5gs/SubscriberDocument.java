@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -75,6 +76,15 @@ record SubscriberDocument(String imsi, List<BsonDocument> documents, List<BsonVa
             throw new UnreadableException("it has no field security");
         }
         return Subscriber.of(secrets(), hex("amf"), !isActive(), sessions());
+    }
+
+    /** As {@link #read}, for a change that needs the document. */
+    Subscriber readOrRefuse() throws BackendRefusedException {
+        try {
+            return read();
+        } catch (UnreadableException e) {
+            throw new BackendRefusedException(describe(e));
+        }
     }
 
     Secrets secrets() {

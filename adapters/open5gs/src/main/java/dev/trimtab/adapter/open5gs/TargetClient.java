@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.Batch;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.SystemClient;
@@ -30,11 +32,6 @@ import java.util.function.Supplier;
 
 /** Reads and writes the subscribers of one target. */
 final class TargetClient implements SystemClient {
-    static final String SESSION_LASTS =
-            "Open5GS neither changes nor ends a running session: it lasts until the device attaches again.";
-
-    private static final String IMPORT_IT = "; 'trimtab import' takes it over as it is";
-
     private final TargetId target;
     private final Connections connections;
     private final Open5gsClient.Shared shared;
@@ -63,6 +60,11 @@ final class TargetClient implements SystemClient {
 
     boolean isOfOthers(URI database, String imsi) {
         return shared.owners().isOfOthers(target, database, imsi);
+    }
+
+    /** Whether any target has this subscriber. */
+    boolean isClaimed(URI database, String imsi) {
+        return shared.owners().has(target, database, imsi) || isOfOthers(database, imsi);
     }
 
     /** Reads documents, and notes their sequence numbers. */
@@ -98,7 +100,7 @@ final class TargetClient implements SystemClient {
     }
 
     Relocation relocation() {
-        return new Relocation(target, configured, shared.context(), shared.owners());
+        return new Relocation(target, configured, shared.context(), shared.owners(), shared.forgotten());
     }
 
     @Override
@@ -151,51 +153,12 @@ final class TargetClient implements SystemClient {
                         .isEmpty()) {
                     held.put(
                             object.key(),
-                            adopt(found, Subscriber.of(object.body())).body());
+                            Adoption.check(found, Subscriber.of(object.body())).body());
                 }
             }
         }
         relocation().requireCopied(endpoint, missing);
         return held;
-    }
-
-    /** Only the holder of a card knows its K. So a document with that K is this card's, and one with another is not. */
-    static void requireSameCard(SubscriberDocument found, Subscriber wanted) throws BackendRefusedException {
-        Secrets secrets = wanted.secrets();
-        if (secrets != null
-                && !secrets.k().equals(Secrets.MASK)
-                && !secrets.k().equals(found.secrets().k())) {
-            throw new BackendRefusedException(
-                    "the database has a subscriber " + found.imsi() + " with another key" + IMPORT_IT);
-        }
-    }
-
-    /** An adoption may change what a group decides. It takes nothing from the subscriber that is the card's or the device's own. */
-    private static Subscriber adopt(SubscriberDocument found, Subscriber wanted) throws BackendRefusedException {
-        Subscriber held = understand(found);
-        requireSameCard(found, wanted);
-        boolean isMasked = wanted.secrets() != null && wanted.secrets().k().equals(Secrets.MASK);
-        if (!(isMasked || held.keys().equals(wanted.keys())) || !held.amf().equals(wanted.amf())) {
-            throw new BackendRefusedException(
-                    "the database has the subscriber " + found.imsi() + " with another OPc, OP or AMF" + IMPORT_IT);
-        }
-        if (!wanted.addresses().containsAll(held.addresses())) {
-            throw new BackendRefusedException("the database has the subscriber " + found.imsi()
-                    + " with a fixed address or network that its device lacks" + IMPORT_IT);
-        }
-        if (held.sessions().size() > wanted.sessions().size()) {
-            throw new BackendRefusedException("the database has the subscriber " + found.imsi()
-                    + " with more sessions than its groups give it" + IMPORT_IT);
-        }
-        return held;
-    }
-
-    static Subscriber understand(SubscriberDocument found) throws BackendRefusedException {
-        try {
-            return found.read();
-        } catch (SubscriberDocument.UnreadableException e) {
-            throw new BackendRefusedException(found.describe(e));
-        }
     }
 
     @Override
@@ -209,10 +172,7 @@ final class TargetClient implements SystemClient {
             throws BackendException {
         List<WantedObject> added = puts.stream()
                 .filter(object -> Open5gsClient.isSubscriber(object)
-                        && shared.context()
-                                .owner(object.key())
-                                .filter(target::equals)
-                                .isEmpty())
+                        && !shared.owners().has(target, endpoint, object.key().name()))
                 .toList();
         Map<ObjectKey, String> verbs = new LinkedHashMap<>();
         puts.stream().filter(Open5gsClient::isSubscriber).forEach(object -> verbs.put(object.key(), "update"));
@@ -221,8 +181,8 @@ final class TargetClient implements SystemClient {
             Map<ObjectKey, JsonNode> found = find(endpoint, added);
             added.stream()
                     .filter(object -> found.containsKey(object.key()))
-                    .forEach(object ->
-                            verbs.put(object.key(), adoption(object, Objects.requireNonNull(found.get(object.key())))));
+                    .forEach(object -> verbs.put(
+                            object.key(), Adoption.verb(object, Objects.requireNonNull(found.get(object.key())))));
         }
         // One database cannot tell a site that moves from one that is deleted. The effects of the change do.
         if (deletes.stream().noneMatch(key -> key.kind().equals(Core.CONNECTION))) {
@@ -234,12 +194,14 @@ final class TargetClient implements SystemClient {
         return Optional.of(text.toString());
     }
 
-    private static String adoption(WantedObject object, JsonNode found) {
-        Subscriber wanted = Subscriber.of(object.body());
-        Subscriber held = Subscriber.of(found);
-        return wanted.sessions().equals(held.sessions()) && wanted.isSuspended() == held.isSuspended()
-                ? "adopt"
-                : "adopt and change";
+    @Override
+    public List<DestructiveEffect> effects(List<ObjectChange> changes) {
+        return new ChangeEffects(target, shared.owners(), changes).destructive();
+    }
+
+    @Override
+    public List<String> warnings(List<ObjectChange> changes) {
+        return new ChangeEffects(target, shared.owners(), changes).warnings();
     }
 
     @Override
@@ -274,7 +236,8 @@ final class TargetClient implements SystemClient {
     @Override
     public List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted) {
         return suspended.getOrDefault(system, List.of()).stream()
-                .map(card -> new Remark(card, Remark.Status.DIFFERS, SESSION_LASTS, "the session that it has, if any"))
+                .map(card -> new Remark(
+                        card, Remark.Status.DIFFERS, ChangeEffects.SESSION_LASTS, "the session that it has, if any"))
                 .toList();
     }
 

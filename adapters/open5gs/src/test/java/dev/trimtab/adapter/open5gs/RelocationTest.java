@@ -2,12 +2,14 @@ package dev.trimtab.adapter.open5gs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Updates;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.fixtures.open5gs.Operator;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,10 @@ class RelocationTest extends DatabaseFixture {
         acme.set("/connectivity-service/core-5g", "{'endpoint': '%s'}".formatted(endpoint));
     }
 
+    private List<DestructiveEffect> effects(Configuration from) {
+        return adapter.effectAnalyzer().orElseThrow().effects(ACME, from, acme.configuration(), false);
+    }
+
     private String alias() {
         return mongo.endpoint(database).replace("127.0.0.1", "localhost");
     }
@@ -46,7 +52,9 @@ class RelocationTest extends DatabaseFixture {
         assertThat(documents()).isEqualTo(before);
         assertThat(mongo.subscribers(database + "-typo").countDocuments()).isZero();
 
+        Configuration mistyped = acme.configuration();
         acme.set("/sim-card/1", "{'trimtab-sim-cards:status': 'retired'}");
+        assertThat(effects(mistyped)).extracting(DestructiveEffect::system).containsExactly(mongo.endpoint(database));
         assertThatThrownBy(this::apply).hasMessageContaining("lacks 1 subscribers");
         moveTo(mongo.endpoint(database));
         apply();
@@ -59,14 +67,23 @@ class RelocationTest extends DatabaseFixture {
         MongoCollection<BsonDocument> copy = mongo.subscribers(database + "-copy");
         copy.insertMany(subscribers.find().into(new ArrayList<>()));
         moveTo(mongo.endpoint(database + "-copy"));
-        assertThat(adapter.effectAnalyzer().orElseThrow().effects(ACME, first, acme.configuration(), false))
-                .isEmpty();
+        assertThat(effects(first)).isEmpty();
         apply();
         acme.set("/sim-card/1", "{'trimtab-sim-cards:status': 'retired'}");
         apply();
 
         assertThat(documents()).isEqualTo(before);
         assertThat(copy.countDocuments()).isOne();
+        assertThat(drift()).isEmpty();
+
+        moveTo(mongo.endpoint(database));
+        undoTo(acme.configuration());
+        assertThat(drift())
+                .as("the older database has the retired card")
+                .singleElement()
+                .asString()
+                .contains("it can attach");
+        await().until(() -> adapter.state(ACME).contains("barred-card-can-attach"));
     }
 
     @Test
@@ -79,6 +96,18 @@ class RelocationTest extends DatabaseFixture {
 
         undoTo(withoutCards);
         assertThat(documents()).isEmpty();
+    }
+
+    @Test
+    void emptyDatabaseMayReplaceOneThatIsGoneForGood() throws Exception {
+        adapter.close();
+        context.setting("forget", mongo.endpoint(database)).forbid(mongo.host());
+        adapter = startAdapter();
+
+        moveTo(alias() + "-new");
+        apply();
+
+        assertThat(mongo.subscribers(database + "-new").countDocuments()).isEqualTo(2);
     }
 
     @Test
@@ -127,9 +156,11 @@ class RelocationTest extends DatabaseFixture {
         acme.json().withArrayProperty(Core.SITES).add(other);
         apply();
 
+        Configuration apart = acme.configuration();
         other.setAll(acme.at("").deepCopy().retain("sim-card", "device", "device-group"));
         acme.at("").remove(List.of("sim-card", "device"));
         acme.at("/device-group/0").remove("device");
+        assertThat(effects(apart)).isEmpty();
         apply();
 
         assertThat(documents()).isEqualTo(before);

@@ -94,17 +94,17 @@ class SubscribersTest extends DatabaseFixture {
 
         acme.set(node, change);
         assertThat(adapter.forecast(ACME, active, acme.configuration(), false).warnings())
-                .containsExactly(TargetClient.SESSION_LASTS);
+                .containsExactly(ChangeEffects.SESSION_LASTS);
         apply();
         core.reportEquipment(Operator.phone(1));
 
         assertThat(attach(1).rejection()).isEqualTo(UNKNOWN);
-        assertThat(adapter.remarks(ACME)).extracting(Remark::reason).contains(TargetClient.SESSION_LASTS);
+        assertThat(adapter.remarks(ACME)).extracting(Remark::reason).contains(ChangeEffects.SESSION_LASTS);
         assertThat(drift()).isEmpty();
 
         undoTo(active);
         assertThat(documents()).isEqualTo(before);
-        assertThat(adapter.remarks(ACME)).extracting(Remark::reason).doesNotContain(TargetClient.SESSION_LASTS);
+        assertThat(adapter.remarks(ACME)).extracting(Remark::reason).doesNotContain(ChangeEffects.SESSION_LASTS);
     }
 
     @Test
@@ -170,7 +170,7 @@ class SubscribersTest extends DatabaseFixture {
         subscribers.insertOne(Operator.subscriber(1));
 
         assertThat(drift()).singleElement().asString().contains("it can attach", "2 documents");
-        await().until(() -> adapter.state(ACME).contains("suspended-can-attach"));
+        await().until(() -> adapter.state(ACME).contains("barred-card-can-attach"));
     }
 
     @Test

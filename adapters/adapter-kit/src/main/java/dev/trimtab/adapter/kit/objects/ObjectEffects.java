@@ -36,7 +36,7 @@ final class ObjectEffects implements EffectAnalyzer {
         Translator translator = translators.apply(target);
         List<ObjectChange> changes =
                 changes(target, translator.translate(before.json()), translator.translate(after.json()), isUndo);
-        return changes.isEmpty() ? List.of() : client.effects(changes);
+        return changes.isEmpty() ? List.of() : client.forTarget(target).effects(changes);
     }
 
     Forecast forecast(TargetId target, Configuration before, Configuration after, boolean isUndo) {
@@ -45,7 +45,7 @@ final class ObjectEffects implements EffectAnalyzer {
         List<Remark> now = new ArrayList<>();
         List<ObjectChange> changes =
                 changes(target, translator.preview(before.json(), old), translator.preview(after.json(), now), isUndo);
-        return new Forecast(old, now, client.warnings(changes));
+        return new Forecast(old, now, client.forTarget(target).warnings(changes));
     }
 
     private List<ObjectChange> changes(

@@ -146,7 +146,7 @@ public interface SystemClient extends AutoCloseable {
 
     /**
      * The client that reads and writes one target's objects, for a {@linkplain dev.trimtab.adapter.kit.Adapter#isShared shared} adapter
-     * whose targets have logins of their own. It gets the calls that ask a system about these objects, and {@link #configure}. Always the
+     * whose targets have logins of their own. It gets the calls about these objects, their effects and warnings, and {@link #configure}. Always the
      * same answer for a target.
      */
     default SystemClient forTarget(TargetId target) {

@@ -1,0 +1,103 @@
+package dev.trimtab.adapter.open5gs;
+
+import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.objects.ObjectChange;
+import dev.trimtab.adapter.kit.objects.ObjectKey;
+import dev.trimtab.adapter.kit.objects.Ownership;
+import dev.trimtab.adapter.kit.objects.WantedObject;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What people should know before they commit changes of one target's subscribers. Asks no database. */
+record ChangeEffects(TargetId target, Owners owners, List<ObjectChange> changes) {
+    static final String SESSION_LASTS =
+            "Open5GS neither changes nor ends a running session: it lasts until the device attaches again.";
+
+    List<DestructiveEffect> destructive() {
+        List<DestructiveEffect> effects = new ArrayList<>();
+        Set<ObjectKey> relocated = relocated();
+        for (ObjectChange change : changes) {
+            if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)
+                    && Open5gsClient.isSubscriber(before)
+                    && !relocated.contains(before.key())) {
+                effects.add(
+                        effect(before, "deletes the subscriber %s, with the fields that the model does not describe"));
+            } else if (change instanceof ObjectChange.Updated(WantedObject before, WantedObject after)
+                    && Subscriber.of(after.body()).sessions().size()
+                            < Subscriber.of(before.body()).sessions().size()) {
+                effects.add(effect(before, "deletes a session of the subscriber %s, with its PCC rules"));
+            }
+        }
+        return effects;
+    }
+
+    /** While a site's new endpoint is not accepted, its subscribers are still in the old database. */
+    private DestructiveEffect effect(WantedObject object, String text) {
+        String imsi = object.key().name();
+        URI database = owners.has(target, object.system(), imsi)
+                ? object.system()
+                : owners.otherDatabases(target, object.system(), List.of(imsi)).stream()
+                        .findFirst()
+                        .orElse(object.system());
+        return new DestructiveEffect(
+                database.toString(), DestructiveEffect.Kind.DELETE, object.origin(), text.formatted(imsi));
+    }
+
+    List<String> warnings() {
+        if (!relocated().isEmpty()) {
+            return List.of(
+                    "The new endpoint must have the subscribers already. If it is another database, the old one keeps its documents, unmanaged.");
+        }
+        if (changes.stream()
+                .anyMatch(change -> change instanceof ObjectChange.Released(WantedObject before)
+                        && Open5gsClient.isSubscriber(before))) {
+            return List.of("Adopted subscribers stay in the database, and keep their service.");
+        }
+        return changes.stream().anyMatch(ChangeEffects::concernsSession) ? List.of(SESSION_LASTS) : List.of();
+    }
+
+    private static boolean concernsSession(ObjectChange change) {
+        return switch (change) {
+            case ObjectChange.Updated(WantedObject before, WantedObject _) ->
+                Open5gsClient.isSubscriber(before)
+                        && !Subscriber.of(before.body()).isSuspended();
+            case ObjectChange.Deleted(WantedObject before, Ownership _) -> Open5gsClient.isSubscriber(before);
+            case ObjectChange.Added _, ObjectChange.Released _ -> false;
+        };
+    }
+
+    /** The subscribers that leave an address, but whose documents stay; see {@link Relocation}. */
+    private Set<ObjectKey> relocated() {
+        Set<Path> movedSites = new HashSet<>();
+        Map<String, WantedObject> added = new HashMap<>();
+        List<WantedObject> deleted = new ArrayList<>();
+        for (ObjectChange change : changes) {
+            if (change instanceof ObjectChange.Added(WantedObject after)) {
+                added.put(after.key().name(), after);
+            } else if (change instanceof ObjectChange.Deleted(WantedObject before, Ownership _)) {
+                if (Open5gsClient.isSubscriber(before)) {
+                    deleted.add(before);
+                } else {
+                    movedSites.add(before.origin().parent());
+                }
+            }
+        }
+        return deleted.stream()
+                .filter(before -> {
+                    WantedObject after = added.get(before.key().name());
+                    return after != null
+                            && (movedSites.contains(after.origin().parent())
+                                    || owners.aliases(before.system()).anyMatch(after.system()::equals));
+                })
+                .map(WantedObject::key)
+                .collect(Collectors.toSet());
+    }
+}
