@@ -211,6 +211,7 @@ class RoundTripTest {
                     .replaceAll("\\bimei\\b(?! \\{\\R    type string)", "equipment")
                     .replace("at:equipment", "at:imei")
                     .replace("list ip-domain", "list address-pool")
+                    .replaceAll("st:ip-domain(?!-)", "st:address-pool")
                     .replace("../../ip-domain/", "../../address-pool/");
             return new YangSource(source.fileName(), text, source.implemented());
         }
