@@ -61,7 +61,7 @@ class AccountingTest {
     void aLeafIsSentOrExplainedOrRefused(String pointer) throws Exception {
         JsonPointer leaf = JsonPointer.compile(pointer);
         String name = leaf.last().getMatchingProperty();
-        String schema = pointer.replaceAll("/0|[a-z-]+:", "");
+        String schema = pointer.replaceAll("/0|[a-z0-9-]+:", "");
         enterprise
                 .withObject(SITE + "/device-group/0")
                 .set("traffic-class", enterprise.at("/onf-traffic-class:traffic-class/0/traffic-class-id"));
