@@ -538,7 +538,7 @@ it('tests a device and a repository before they are added', async test => {
   await follow(page, 'Add target');
   await field(page, 'Name').fill('switch');
   await field(page, 'Model').selectOption('aether 2.1.0');
-  await page.getByRole('option', { name: 'made for this model' }).waitFor({ state: 'attached' });
+  await page.getByRole('option', { name: 'sd-core, made for this model' }).waitFor({ state: 'attached' });
   await field(page, 'Driven by').selectOption('');
   await field(page, 'Address').fill('127.0.0.1');
   await field(page, 'Port').fill(device.at);
