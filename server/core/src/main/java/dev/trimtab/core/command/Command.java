@@ -1,5 +1,6 @@
 package dev.trimtab.core.command;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param source that of its principal, unless it undoes something
  * @param confirmation null unless it is to be undone if nobody confirms it in time
  * @param undone what the transaction changed that it takes back; empty if it names none
+ * @param lineages of the targets where it is an import, or an undo that names its transaction
  */
 public record Command(
         Principal principal,
@@ -35,7 +37,7 @@ public record Command(
         List<RecordChange> records,
         Source source,
         @Nullable Confirmation confirmation,
-        Map<TargetId, TargetChange> undone) {
+        Map<TargetId, TargetChange> undone, Map<TargetId, Lineage> lineages) {
 
     public Command {
         operations = List.copyOf(operations);
@@ -53,7 +55,7 @@ public record Command(
             boolean dryRun,
             List<RecordChange> records,
             Source source) {
-        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, source, null, Map.of());
+        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, source, null, Map.of(), Map.of());
     }
 
     /** A command that undoes nothing. */
@@ -95,7 +97,7 @@ public record Command(
     /** The same as a confirmed commit; as a plain one for null. */
     public Command awaiting(@Nullable Confirmation wanted) {
         return new Command(
-                principal, operations, comment, idempotencyKey, expected, dryRun, records, source, wanted, undone);
+                principal, operations, comment, idempotencyKey, expected, dryRun, records, source, wanted, undone, lineages);
     }
 
     /** The same as the undo of a transaction with these changes. */
@@ -110,17 +112,31 @@ public record Command(
                 records,
                 source,
                 confirmation,
-                changes);
+                changes, Map.copyOf(Maps.transformValues(changes, Lineage::undoOf)));
+    }
+
+    public Command withLineages(Map<TargetId, Lineage> others) {
+        return new Command(principal, operations, comment, idempotencyKey, expected, dryRun, records, source, confirmation, undone, others);
+    }
+
+    public Lineage lineageAt(TargetId target) {
+        Lineage lineage = lineages.getOrDefault(target, is(Trait.UNDO_AT_BACKENDS) ? Lineage.UNDO : Lineage.NONE);
+        return confirmation == null ? lineage : lineage.timed();
+    }
+
+    /** Also true for an undo that has waited for its approval as a change set. */
+    public boolean isUndoAtBackends() {
+        return is(Trait.UNDO_AT_BACKENDS) || lineages.values().stream().anyMatch(Lineage::isUndo);
     }
 
     /** The same with these records in place of its own. */
     public Command with(List<RecordChange> others) {
         return new Command(
-                principal, operations, comment, idempotencyKey, expected, dryRun, others, source, confirmation, undone);
+                principal, operations, comment, idempotencyKey, expected, dryRun, others, source, confirmation, undone, lineages);
     }
 
     /** The same as a dry run. */
     public Command asDryRun() {
-        return new Command(principal, operations, comment, "", expected, true, List.of(), source, confirmation, undone);
+        return new Command(principal, operations, comment, "", expected, true, List.of(), source, confirmation, undone, lineages);
     }
 }

@@ -34,7 +34,7 @@ public record TargetChange(
         Optional<Migrated> migrated,
         Optional<List<Edit>> requested,
         Map<String, Boolean> sharesBefore,
-        Map<Path, Set<String>> ownedLists) {
+        Map<Path, Set<String>> ownedLists, Lineage lineage) {
     /** In {@code sharesBefore}, if the renderer has replaced the output of an earlier release, or has brought that back. It names no node. */
     public static final String REDEPLOYED = "/";
 
@@ -59,7 +59,11 @@ public record TargetChange(
             Optional<Migrated> migrated,
             Optional<List<Edit>> requested,
             Map<String, Boolean> sharesBefore) {
-        this(model, revision, edits, migrated, requested, sharesBefore, Map.of());
+        this(model, revision, edits, migrated, requested, sharesBefore, Map.of(), Lineage.NONE);
+    }
+
+    public TargetChange with(Lineage other) {
+        return other.equals(lineage) ? this : new TargetChange(model, revision, edits, migrated, requested, sharesBefore, ownedLists, other);
     }
 
     /** A change that is only shown. */

@@ -1,5 +1,7 @@
 package dev.trimtab.core.target;
 
+import java.util.Objects;
+import java.util.TreeSet;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
@@ -61,6 +63,11 @@ public record ConnectionSettings(
                 DeviceProfile.STANDARD,
                 null,
                 Telemetry.ALL);
+    }
+
+    /** Where the backend is, as one text. With another location it may be another device. */
+    public String location() {
+        return new TreeSet<>(addresses) + " " + port + " " + Objects.requireNonNullElse(profile.targetName(), "");
     }
 
     /** Settings for an adapter inside the server. Its name stands in the place of an address. */

@@ -4,7 +4,6 @@ import dev.trimtab.core.admission.AdmissionChain;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Notices;
@@ -37,7 +36,7 @@ record ChangeNotices(Targets targets, AdmissionChain admission, DestructiveEffec
                 .filter(part -> part.migrated().isEmpty())
                 .map(part -> new Change(part.before(), part.after()))
                 .toList();
-        return of(command.principal(), rendered, changes, command.is(Trait.UNDO_AT_BACKENDS));
+        return of(command.principal(), rendered, changes, command.isUndoAtBackends());
     }
 
     /** Of a preview. One that is not valid has only the renderer's. */

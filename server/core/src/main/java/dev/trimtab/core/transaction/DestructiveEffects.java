@@ -4,7 +4,6 @@ import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
@@ -118,7 +117,7 @@ final class DestructiveEffects {
                 effects.addAll(backends.ofChange(
                         part.before(),
                         part.after(),
-                        command.is(Trait.UNDO_AT_BACKENDS),
+                        command.isUndoAtBackends(),
                         command.confirmation() != null));
             }
         });

@@ -85,7 +85,7 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
                 seen == null
                         ? new TargetChange(
                                 model.id(), jumps.revisions(present.target()).next(present.revision()), edits)
-                        : new TargetChange(seen.model(), seen.revision(), edits, seen.migrated()));
+                        : new TargetChange(seen.model(), seen.revision(), edits, seen.migrated()).with(seen.lineage()));
     }
 
     private static List<Match> secrets(LoadedModel model, Operation operation) {

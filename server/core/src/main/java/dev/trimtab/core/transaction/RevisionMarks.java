@@ -74,7 +74,7 @@ public final class RevisionMarks implements AdmissionCheck {
 
     @Override
     public Verdict check(Write write) {
-        if (!write.command().is(Trait.UNDO_AT_BACKENDS) || write.command().dryRun()) {
+        if (!write.command().isUndoAtBackends() || write.command().dryRun()) {
             return Verdict.ALLOW;
         }
         boolean cancels = write.source().is(Trait.ENDS_PENDING_COMMIT);

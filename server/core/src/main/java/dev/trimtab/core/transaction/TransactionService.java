@@ -68,7 +68,8 @@ public final class TransactionService implements AutoCloseable {
     private final VisibleResults visible;
     private final PreviewService previews;
     private final RollbackService rollbacks;
-    private final Models models;
+    private final EarlierTargets earlierTargets;
+private final Models models;
     private final Plugins plugins;
     private final VisibleFailures failures;
     private final Targets targets;
@@ -108,7 +109,7 @@ public final class TransactionService implements AutoCloseable {
             TransactionSettings settings) {
         this.audit = new CommandAudit(audit);
         this.store = store;
-        var earlierTargets = new EarlierTargets(store, models);
+        this.earlierTargets = new EarlierTargets(store, models);
         this.models = models;
         this.plugins = plugins;
 
@@ -142,7 +143,9 @@ public final class TransactionService implements AutoCloseable {
         return previews;
     }
 
-    public RollbackService rollbacks() {
+    public EarlierTargets earlierTargets() { return earlierTargets; }
+
+public RollbackService rollbacks() {
         return rollbacks;
     }
 

@@ -2,7 +2,6 @@ package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.RenderStates;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -35,7 +34,7 @@ final class VisibleResults {
         // It is committed, so nothing may refuse it any more.
         CommitResult result = WorkingMemory.UNBOUNDED.charging(() -> changes.of(whole, command.principal())
                 .withAllocated(allocated.of(command, whole.targets()))
-                .asUndo(command.is(Trait.UNDO_AT_BACKENDS))
+                .asUndo(command.isUndoAtBackends())
                 .withEffects(effects.get()));
         return command.dryRun()
                 ? result.withTargets(dryRuns.of(command, result.targets()))

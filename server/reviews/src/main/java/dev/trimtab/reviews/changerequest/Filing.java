@@ -122,12 +122,7 @@ public final class Filing {
         String id = sets.create(author, ChangeSet.titleOf(comment)).id();
         boolean isUsed = false;
         try {
-            sets.add(
-                    author,
-                    id,
-                    command.operations().stream()
-                            .filter(operation -> !(operation instanceof Operation.Require))
-                            .toList());
+            sets.add(id, command);
             if (command.is(Trait.UNDO)) {
                 kernel.transactions().commit(command.asDryRun()); // fails if an erasure has missed the change set
             }

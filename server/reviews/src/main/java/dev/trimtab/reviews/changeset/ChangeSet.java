@@ -1,5 +1,6 @@
 package dev.trimtab.reviews.changeset;
 
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
@@ -32,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param title what its owner calls it; may be empty
  * @param edited when it was changed last
  * @param next number of the next change; no number is given twice
+ * @param lineages of an undo or an import that waits for its approval
  */
-public record ChangeSet(String id, String title, Instant created, Instant edited, long next, List<Change> changes) {
+public record ChangeSet(String id, String title, Instant created, Instant edited, long next, List<Change> changes, Map<TargetId, Lineage> lineages) {
     /** How long after its last edit it is kept. */
     public static final Duration LIFETIME = Duration.ofDays(30);
 
@@ -101,7 +103,7 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
     }
 
     static ChangeSet empty(String title, Instant now) {
-        return new ChangeSet(newId(), title, now, now, 1, List.of());
+        return new ChangeSet(newId(), title, now, now, 1, List.of(), Map.of());
     }
 
     /** An id for a change set or a change request. */
@@ -124,7 +126,7 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                 created,
                 edited,
                 next,
-                changes.stream().map(change -> change.erased(eraser)).toList());
+                changes.stream().map(change -> change.erased(eraser)).toList(), lineages);
     }
 
     /** Its size in the store. */
@@ -156,7 +158,7 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
         return Arrays.equals(
                 ChangeSetCodec.encode(other),
                 ChangeSetCodec.encode(
-                        new ChangeSet(other.id, other.title, other.created, other.edited, next, changes)));
+                        new ChangeSet(other.id, other.title, other.created, other.edited, next, changes, lineages)));
     }
 
     /** Whether both change one place. Sets for different targets have different reviewers, so neither replaces the other. */
@@ -184,26 +186,28 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
     }
 
     ChangeSet titled(String other) {
-        return new ChangeSet(id, other, created, edited, next, changes);
+        return new ChangeSet(id, other, created, edited, next, changes, lineages);
     }
 
     ChangeSet with(Operation operation, @Nullable String before, Path within, Map<String, Long> secrets) {
         List<Change> more = new ArrayList<>(changes);
         more.add(new Change(next, operation, before, within, secrets, false));
-        return new ChangeSet(id, title, created, edited, next + 1, more);
+        return new ChangeSet(id, title, created, edited, next + 1, more, lineages);
     }
 
     ChangeSet without(Predicate<Change> unwanted) {
         List<Change> left = changes.stream().filter(unwanted.negate()).toList();
-        return new ChangeSet(id, title, created, edited, next, left);
+        return new ChangeSet(id, title, created, edited, next, left, lineages);
     }
 
     ChangeSet with(UnaryOperator<Change> view) {
         return new ChangeSet(
-                id, title, created, edited, next, changes.stream().map(view).toList());
+                id, title, created, edited, next, changes.stream().map(view).toList(), lineages);
     }
 
     ChangeSet editedAt(Instant time) {
-        return new ChangeSet(id, title, created, time, next, changes);
+        return new ChangeSet(id, title, created, time, next, changes, lineages);
     }
+
+ChangeSet withLineages(Map<TargetId, Lineage> others) { return new ChangeSet(id, title, created, edited, next, changes, others); }
 }

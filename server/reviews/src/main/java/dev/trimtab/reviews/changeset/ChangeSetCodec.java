@@ -1,5 +1,6 @@
 package dev.trimtab.reviews.changeset;
 
+import dev.trimtab.core.command.Lineage;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -27,7 +28,10 @@ final class ChangeSetCodec {
     /** Begins the name of a member that has the fingerprint of a secret; its path follows. */
     private static final String SECRET = "secret ";
 
-    private static final JsonFactory JSON = new JsonFactory();
+    /** Begins the name of a member that has a lineage; its target follows. */
+private static final String LINEAGE = "lineage ";
+
+private static final JsonFactory JSON = new JsonFactory();
 
     private ChangeSetCodec() {}
 
@@ -40,7 +44,8 @@ final class ChangeSetCodec {
             out.writeStringField("created", set.created().toString());
             out.writeStringField("title", set.title());
             out.writeNumberField("next", set.next());
-            out.writeArrayFieldStart("changes");
+            for (var lineage : new TreeMap<>(set.lineages()).entrySet()) { out.writeStringField(LINEAGE + lineage.getKey(), lineage.getValue().text()); }
+out.writeArrayFieldStart("changes");
             for (ChangeSet.Change change : set.changes()) {
                 write(change, out);
             }
@@ -117,6 +122,7 @@ final class ChangeSetCodec {
     private static ChangeSet decode(String id, JsonParser in) throws IOException {
         Map<String, String> texts = new HashMap<>();
         List<ChangeSet.Change> changes = new ArrayList<>();
+Map<TargetId, Lineage> lineages = new HashMap<>();
         in.nextToken();
         while (in.nextToken() == JsonToken.FIELD_NAME) {
             String name = in.currentName();
@@ -124,7 +130,7 @@ final class ChangeSetCodec {
                 while (in.nextToken() == JsonToken.START_OBJECT) {
                     changes.add(change(in));
                 }
-            } else {
+            } else if (name.startsWith(LINEAGE)) { lineages.put(new TargetId(name.substring(LINEAGE.length())), Lineage.parse(in.getText())); } else {
                 texts.put(name, in.getText());
             }
         }
@@ -138,7 +144,7 @@ final class ChangeSetCodec {
                 Instant.parse(text("created", texts)),
                 Instant.parse(text("edited", texts)),
                 Long.parseLong(text("next", texts)),
-                changes);
+                changes, lineages);
     }
 
     private static ChangeSet.Change change(JsonParser in) throws IOException {

@@ -90,6 +90,6 @@ record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService trans
                         expected,
                         commit.dryRun(),
                         commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
-                .awaiting(commit.confirmation());
+                .withLineages(draft.set().lineages()).awaiting(commit.confirmation());
     }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.reviews.changeset;
 
+import java.util.HashMap;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
@@ -174,7 +176,9 @@ public final class ChangeSets {
                                 "change set " + id + " is submitted for review; commit or discard it")
                         .asException();
             }
-            ChangeSet next = change.apply(draft.set()).editedAt(clock.instant());
+            if (!draft.set().lineages().isEmpty()) {
+ throw new Failure.FailedPrecondition("change set " + id + " is an undo or an import, and cannot be edited; commit or discard it").asException(); }
+ ChangeSet next = change.apply(draft.set()).editedAt(clock.instant());
             byte[] text = ChangeSetCodec.encode(next);
             checkBounds(owner.subject(), next, text.length);
             if (drafts.replace(draft, text)) {
@@ -210,6 +214,15 @@ public final class ChangeSets {
      */
     public ChangeSet add(Principal owner, String id, List<Operation> operations) {
         return edit(owner, id, set -> editor.with(owner, set, operations));
+    }
+
+    /** Adds the operations of a command. An undo stays an undo, and an import an import. */
+    public void add(String id, Command command) {
+        List<Operation> operations = command.operations().stream().filter(operation -> !(operation instanceof Operation.Require)).toList();
+        Map<TargetId, Lineage> lineages = new HashMap<>();
+        operations.forEach(one -> lineages.computeIfAbsent(one.target(), command.awaiting(null)::lineageAt));
+        lineages.values().removeIf(Lineage.NONE::equals);
+        edit(command.principal(), id, set -> editor.with(command.principal(), set, operations).withLineages(lineages));
     }
 
     /** Takes one change out. */

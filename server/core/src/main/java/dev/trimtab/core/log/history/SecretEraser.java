@@ -71,7 +71,7 @@ public final class SecretEraser implements Eraser {
                                 all.apply(change.edits()),
                                 change.migrated(),
                                 change.requested().map(all),
-                                change.sharesBefore())));
+                                change.sharesBefore()).with(change.lineage())));
     }
 
     private static Transaction with(Transaction transaction, Map<TargetId, TargetChange> targets) {
@@ -97,7 +97,7 @@ public final class SecretEraser implements Eraser {
                 isOfModel ? erase(change.edits()) : change.edits(),
                 change.migrated().map(migrated -> erase(migrated, isOfModel)),
                 change.requested().map(edits -> isOfModel ? erase(edits) : edits),
-                change.sharesBefore());
+                change.sharesBefore()).with(change.lineage());
     }
 
     private Migrated erase(Migrated migrated, boolean isToModel) {

@@ -1,5 +1,6 @@
 package dev.trimtab.core.log.history;
 
+import dev.trimtab.core.command.Lineage;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -58,7 +59,7 @@ public final class TransactionCodec {
             out.writeObjectFieldStart("targets");
             for (var target : transaction.targets().entrySet()) {
                 out.writeFieldName(target.getKey().value());
-                write(target.getValue(), out);
+                write(target.getValue(), Lineage.ofComment(transaction.comment()), out);
             }
             out.writeEndObject();
             out.writeEndObject();
@@ -83,11 +84,12 @@ public final class TransactionCodec {
         }
     }
 
-    private static void write(TargetChange change, JsonGenerator out) throws IOException {
+    private static void write(TargetChange change, Lineage implied, JsonGenerator out) throws IOException {
         out.writeStartObject();
         out.writeStringField("model", change.model().name());
         out.writeStringField("version", change.model().version());
-        write("edits", change.edits(), out);
+        if (!change.lineage().equals(implied)) { out.writeStringField("lineage", change.lineage().text()); }
+write("edits", change.edits(), out);
         if (change.requested().isPresent()) {
             write("requested", change.requested().get(), out);
         }
@@ -194,7 +196,7 @@ public final class TransactionCodec {
                     case "comment" -> comment = in.getText();
                     case "key" -> key = in.getText();
                     case "digest" -> digest = in.getText();
-                    case "targets" -> targets(targets);
+                    case "targets" -> targets(targets, Lineage.ofComment(comment));
                     default -> in.skipChildren();
                 }
             }
@@ -209,15 +211,16 @@ public final class TransactionCodec {
             }
         }
 
-        private void targets(Map<TargetId, TargetChange> targets) throws IOException {
+        private void targets(Map<TargetId, TargetChange> targets, Lineage implied) throws IOException {
             while (in.nextToken() == JsonToken.FIELD_NAME) {
                 TargetId target = new TargetId(in.currentName());
                 in.nextToken();
-                targets.put(target, change(target));
+                targets.put(target, change(target, implied));
             }
         }
 
-        private TargetChange change(TargetId target) throws IOException {
+        private TargetChange change(TargetId target, Lineage implied) throws IOException {
+Lineage lineage = implied;
             String model = "";
             String version = "";
             List<Edit> edits = List.of();
@@ -233,7 +236,8 @@ public final class TransactionCodec {
                     case "edits" -> edits = objects(this::edit);
                     case "requested" -> requested = objects(this::edit);
                     case "shares" -> shares = ImmutableMap.copyOf(objects(this::share));
-                    case "migrated" -> migrated = migrated();
+                    case "lineage" -> lineage = Lineage.parse(in.getText());
+case "migrated" -> migrated = migrated();
                     default -> in.skipChildren();
                 }
             }
@@ -244,7 +248,7 @@ public final class TransactionCodec {
                     edits,
                     Optional.ofNullable(migrated),
                     Optional.ofNullable(requested),
-                    shares);
+                    shares).with(lineage);
         }
 
         private Map.Entry<String, Boolean> share() throws IOException {
