@@ -10,6 +10,7 @@ add_features() {
     add_request
     add_acknowledged_alarm
     add_netconf_device
+    [ "$format" -lt 6 ] || add_import
     # These two end by themselves, so they come last: the server is killed before that.
     trimtab authority --target office '/net/vlan[id=800]' --override 2m --reason 'an incident'
     trimtab set --target office '/net/vlan[id=800]/name' 'by hand'
@@ -92,4 +93,11 @@ add_netconf_device() {
     add_target radio "{\"model\": \"radio\", \"version\": \"1.0.0\",
         \"connection\": {\"protocol\": \"netconf\", \"address\": \"$backend_host\", \"port\": 19830, \"credentials\": \"radio\"}}"
     trimtab set --target radio /radio '{"name": "roof", "power": 10}' --wait 60
+}
+
+# A second target for the same device, which only imports it.
+add_import() {
+    add_target imported "{\"model\": \"radio\", \"version\": \"1.0.0\",
+        \"connection\": {\"protocol\": \"netconf\", \"address\": \"$backend_host\", \"port\": 19830, \"credentials\": \"radio\", \"drift\": \"report\"}}"
+    trimtab import imported --wait
 }

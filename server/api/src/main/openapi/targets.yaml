@@ -173,6 +173,7 @@ paths:
                 required: [configuration, foreign]
                 properties:
                   configuration: {type: object, description: What would become the configuration., additionalProperties: true}
+                  deleted: {type: array, description: 'The configured nodes that the import deletes, since the backend does not have them.', items: {type: string}}
                   foreign:
                     type: array
                     description: 'What does not fit the model: nodes that it does not have, and entries that lack something mandatory. It stays on the backend.'
@@ -709,11 +710,13 @@ components:
               sync: {type: string, description: 'The backend''s sync status, with the same values as the target''s.'}
               applied-revision: {type: string}
               last-error: {type: string}
+              cause: {type: string, description: A code for the last error; the system model lists them.}
         connection: {type: string, enum: [none, connecting, connected]}
         sync: {type: string, enum: [none, in-sync, drifted, pending, refused, unreachable, not-verified, held]}
         intended-revision: {type: string}
         applied-revision: {type: string}
         last-error: {type: string}
+        cause: {type: string, description: A code for the last error; the system model lists them.}
         last-contact: {type: string, format: date-time}
         term: {type: string}
         master-arbitration: {type: boolean, description: 'Whether the backend checks the term of each change, so that it refuses a former leader.'}
@@ -787,6 +790,18 @@ components:
           type: array
           description: 'The paths that could not be compared: the device does not show them, or their values cannot be read. At most 1,000.'
           items: {type: string}
+        backends:
+          type: array
+          description: Each backend, if there are several or one could not be compared. `edits` has their differences in this order.
+          items:
+            title: BackendDrift
+            type: object
+            required: [name, known, differences]
+            properties:
+              name: {type: string}
+              known: {type: boolean, description: Whether it could be compared.}
+              differences: {type: integer, description: How many of the `edits` are about it.}
+              reason: {type: string, description: 'Why it could not be compared, or not all of it.'}
     BackendOutcomes:
       type: object
       required: [targets, total]

@@ -96,7 +96,7 @@ paths:
                         duration-ms: {type: number}
                         target: {type: string}
                         backend: {type: string}
-                        outcome: {type: string, description: 'applied, refused, unreachable, or the status of a request.'}
+                        outcome: {type: string, description: 'applied, accepted, refused, unreachable, or the status of a request.'}
                         detail: {type: string, description: Method and host of a request.}
   /api/v1/targets/{target}/dials:
     parameters: [{$ref: '#/components/parameters/target'}]

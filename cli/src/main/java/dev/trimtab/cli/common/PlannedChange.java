@@ -99,7 +99,10 @@ public final class PlannedChange {
         JsonNode answer = dryRun.body();
         var plan = ApiChangeDto.of(answer);
         ChangeOutput.warn(terminal, dryRun);
-        if (options.dryRun() || !plan.changed()) {
+        if (!plan.changed() && options.waits() && !options.dryRun()) {
+return change.applyAsInt(plan); // the backends may not have it yet
+}
+if (options.dryRun() || !plan.changed()) {
             return output.printPlan(answer);
         }
         if (output.forPeople()) {

@@ -1,5 +1,6 @@
 package dev.trimtab.cli.target;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
@@ -237,8 +238,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private static List<String> left(ImportPreviewDto found) {
-        return found.foreign().stream()
-                .map(one -> Plain.line("not imported: {}: {} ({})", one.path(), one.message(), one.rule()))
+        return Stream.concat(found.deletedOrEmpty().stream().map(path -> Plain.line("deleted, since the backend does not have it: {}", path)), found.foreign().stream().map(one -> Plain.line("not imported: {}: {} ({})", one.path(), one.message(), one.rule())))
                 .toList();
     }
 }

@@ -179,12 +179,10 @@ public final class TargetCommands {
     }
 
     private static List<String> differences(DriftDto drift, String target) {
-        if (!drift.known()) {
-            return Lines.of(
-                    "drift is not known now: the backend is being changed, has refused a change, is a held adapter, is unreachable or cannot be read; see 'targets {}'",
-                    target);
-        }
         var lines = new Lines();
+drift.backendsOrEmpty().stream().filter(one -> !one.known() || one.reason() != null)
+   .forEach(one -> lines.add("backend {} is not {}compared: {}", one.name(), one.known() ? "fully " : "", one.reasonOr("see its state")));
+if (!drift.known()) { return lines.add("drift is not known now; see 'targets {}'", target).toList(); }
         if (!drift.additionsOrEmpty().isEmpty()) {
             var added = new Table("added by others (not counted as drift)", "backend has");
             drift.additionsOrEmpty().forEach(edit -> added.row(edit.path(), edit.before()));
@@ -198,9 +196,17 @@ public final class TargetCommands {
                             drift.unknownOrEmpty().isEmpty() ? "" : " in the rest")
                     .toList();
         }
-        var table = new Table("path", "backend has", "intended");
-        drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), edit.after()));
-        return lines.addAll(table.lines())
+        if (drift.backendsOrEmpty().size() > 1) {
+  var table = new Table("backend", "path", "backend has", "intended");
+  var names = drift.backendsOrEmpty().stream().flatMap(one -> Stream.generate(one::name).limit(one.differences())).iterator();
+  drift.edits().forEach(edit -> table.row(names.next(), edit.path(), edit.before(), edit.after()));
+  lines.addAll(table.lines());
+} else {
+  var table = new Table("path", "backend has", "intended");
+  drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), edit.after()));
+  lines.addAll(table.lines());
+}
+return lines
                 .add("compared at {}{}", drift.checked(), drift.moreOr(false) ? "; there are more differences" : "")
                 .toList();
     }

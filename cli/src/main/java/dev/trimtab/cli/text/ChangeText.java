@@ -56,10 +56,11 @@ public final class ChangeText {
         var lines = new Lines();
         if (change.changed()) {
             lines.add("transaction {} committed", change.transaction());
-            lines.addIndented(outcomes(change.targets()));
+            
         } else {
             lines.add("nothing to change");
         }
+lines.addIndented(outcomes(change.targets()));
         effects(change.effectsOrEmpty()).forEach(line -> lines.add(line.text()));
         ApiPendingCommitDto pending = change.pendingCommit();
         if (pending != null) {

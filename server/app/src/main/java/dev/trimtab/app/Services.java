@@ -232,7 +232,7 @@ final class Services implements AutoCloseable {
                 .start(
                         standby.supervisor(),
                         transactions,
-                        node.instruments().applyObserver(),
+                        node.instruments().applyObserver(), standby.audit(),
                         platform.ownership()::isOfEnvironment);
         parts.keep(platform.workflows())
                 .start(standby.supervisor(), config.data().resolve("workflows"));

@@ -1,5 +1,19 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.drift.Corrections;
+import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.southbound.backend.Inspection;
+import dev.trimtab.southbound.driver.Outcome;
+import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.southbound.observe.Read;
+import dev.trimtab.model.Revision;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
@@ -24,26 +38,21 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.backend.Remark;
-import dev.trimtab.southbound.diff.DeviceMemory;
-import dev.trimtab.southbound.diff.PriorValues;
 import dev.trimtab.southbound.drift.Adoption;
 import dev.trimtab.southbound.drift.DriftWatch;
-import dev.trimtab.southbound.drift.Intact;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
-import dev.trimtab.southbound.reconcile.BackendContext;
-import dev.trimtab.southbound.reconcile.Backlog;
-import dev.trimtab.southbound.reconcile.EffectQuery;
-import dev.trimtab.southbound.reconcile.LateSets;
-import dev.trimtab.southbound.reconcile.Mastership;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.driver.EffectQuery;
+import dev.trimtab.southbound.records.LateSets;
+import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.reconcile.Reconciler;
-import dev.trimtab.southbound.reconcile.Releases;
-import dev.trimtab.southbound.reconcile.Results;
-import dev.trimtab.southbound.reconcile.Resync;
-import dev.trimtab.southbound.reconcile.SentRevisions;
-import dev.trimtab.southbound.reconcile.SentRevisionsByBackend;
-import dev.trimtab.southbound.reconcile.SetAside;
-import dev.trimtab.southbound.reconcile.UnrestoredBackend;
+import dev.trimtab.southbound.driver.Releases;
+import dev.trimtab.southbound.records.Results;
+import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.records.SentRevisionsByBackend;
+import dev.trimtab.southbound.driver.SetAside;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
@@ -51,7 +60,6 @@ import dev.trimtab.southbound.state.TargetState;
 import dev.trimtab.southbound.state.Telemetry;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -74,8 +82,10 @@ final class BackendController implements Controller {
     private final LateSets lateSets;
     private final Pacer.Turn turn;
     private final Hold hold;
-    private volatile @Nullable DriftWatch watch;
-    private volatile @Nullable Previewer previewer;
+    private volatile @Nullable Session session;
+
+/** What exists while the controller runs. */
+private record Session(Backend backend, SentRevisions sent, Drivers drivers, DriftWatch watch) {}
 
     /** The services that the controllers of all backends share. */
     record Shared(
@@ -83,7 +93,7 @@ final class BackendController implements Controller {
             Targets targets,
             Connector connector,
             Mastership mastership,
-            SentRevisionsByBackend holdings,
+            SentRevisionsByBackend sent, ChangeLog log, Overwritten overwritten, Corrections corrections,
             Results results,
             Releases releases,
             RevisionMarks marks,
@@ -108,7 +118,7 @@ final class BackendController implements Controller {
         this.turn = shared.resyncs().turn();
         this.report = new StateReport(state, name, shared.clock());
         this.accounting = new Accounting(report);
-        this.hold = shared.holds().of(id, report, turn);
+        this.hold = shared.holds().of(id, connection, report);
         this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());
     }
 
@@ -146,36 +156,60 @@ final class BackendController implements Controller {
         return accounting.all();
     }
 
-    /** Blocks. An exclusive device has nothing of others. */
-    List<BackendPreview> previews(TargetChange change, TargetSnapshot present, boolean isUndo) {
-        Previewer running = previewer;
-        if (running == null) {
-            return List.of();
-        }
-        List<BackendPreview> all = new ArrayList<>();
-        if (running.isOffered() && !change.edits().isEmpty()) {
-            all.addAll(running.of(change, present.model().root(), isUndo));
-        }
-        if (!connection.exclusive() && connection.adapter() == null) {
-            all.addAll(running.ofOwnedLists(change, present));
-            all.addAll(running.ofReturning(change, present));
-        }
-        return List.copyOf(all);
-    }
+    /** Blocks. */
+List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
+  try {
+    return hold.isOn() ? List.of(BackendPreview.unknown(id, "the backend is held, and gets this when its hold ends")) : running().drivers().get().preview(change, present);
+  } catch (BackendRefusedException | BackendUnavailableException e) {
+    return List.of(BackendPreview.unknown(id, String.valueOf(e.getMessage())));
+  }
+}
 
-    /** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */
+DeviceConfiguration discover(TargetSnapshot present) { return ask(() -> running().drivers().get().discover(present)); }
+
+/** A device needs no notice. */
+void prepareImport(String json) {
+  ask(() -> {
+    Optional<Inspection> inspection = running().backend().inspection();
+    if (inspection.isPresent()) { inspection.get().prepareImport(json); }
+    return json;
+  });
+}
+
+String importProgress() {
+  return ask(() -> {
+    Optional<Inspection> inspection = running().backend().inspection();
+    return inspection.isPresent() ? inspection.get().progress() : "";
+  });
+}
+
+private Session running() throws BackendUnavailableException {
+  return Optional.ofNullable(session).orElseThrow(() -> new BackendUnavailableException("it is not connected yet"));
+}
+
+private static <T> T ask(Read<T> question) {
+  try {
+    return question.get();
+  } catch (BackendRefusedException e) {
+    throw new Failure.Unsupported("the backend does not tell what it has configured: " + e.getMessage()).asException();
+  } catch (BackendUnavailableException e) {
+    throw new Failure.Unavailable("the backend (" + e.getMessage() + ")", Duration.ofSeconds(1)).asException();
+  }
+}
+
+/** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */
     boolean mayHaveEffects() {
         return mayOffer(Backend.Features::hasEffects);
     }
 
     /** False if it is known to drive a device. Does not block. */
     boolean mayBeAdapter() {
-        Previewer running = previewer;
+        Session running = session;
         return mayOffer(_ -> running != null && running.backend().mayForecast());
     }
 
     private boolean mayOffer(Predicate<Backend.Features> feature) {
-        Previewer running = previewer;
+        Session running = session;
         Backend.Features features =
                 running == null ? Backend.Features.NONE : running.backend().features();
         return features.equals(Backend.Features.NONE) ? connection.adapter() != null : feature.test(features);
@@ -191,16 +225,16 @@ final class BackendController implements Controller {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        Previewer running = previewer;
+        Session running = session;
         if (running == null || running.backend().session() == 0) {
             throw new BackendUnavailableException("the adapter is not running");
         }
         running.backend().modules();
-        return new EffectQuery(running.backend(), running.held());
+        return new EffectQuery(running.backend(), running.sent());
     }
 
     private boolean isStarting() {
-        Previewer running = previewer;
+        Session running = session;
         return connection.adapter() != null
                 && !backlog.isClosed()
                 && (running == null
@@ -210,17 +244,16 @@ final class BackendController implements Controller {
 
     /** The connection; empty until it runs. */
     Optional<Backend> backend() {
-        return Optional.ofNullable(previewer).map(Previewer::backend);
+        return Optional.ofNullable(session).map(Session::backend);
     }
 
     /** Empty until it runs. */
     Optional<DriftWatch> watch() {
-        return Optional.ofNullable(watch);
+        return Optional.ofNullable(session).map(Session::watch);
     }
 
     /** Gives the backend its configuration again, also if it is held. */
-    void correct(boolean freesValues) {
-        watch().ifPresent(DriftWatch::correct);
+    void correct(Principal user, boolean freesValues) { watch().ifPresentOrElse(drift -> drift.correct(user), () -> backlog.correct(user));
         hold.correct(freesValues);
         backlog.signal();
     }
@@ -256,29 +289,25 @@ final class BackendController implements Controller {
         shared.releases().recordRemoval(id.target());
         boolean isRestored = shared.unrestored().reason(id.target()).isEmpty();
         long term = shared.mastership().next();
-        SentRevisions held = takeOver();
-        if (held == null) {
+        SentRevisions sent = takeOver(); if (sent == null) {
             return;
         }
         backlog.signal();
         var context = new BackendContext(
                 id,
                 settings,
-                connection,
-                held,
+                connection, sent,
                 lateSets,
                 shared.targets(),
                 shared.results(),
                 report,
                 accounting,
-                shared.releases(),
                 shared.marks(),
-                shared.store()::transaction,
+                shared.log(),
                 shared.clock(),
                 shared.observer(),
                 shared.claims(),
-                new PriorValues(shared.store(), id),
-                new DeviceMemory(shared.store(), id),
+                new BackendRecords(shared.store(), id), shared.overwritten(),
                 shared.environment());
         var setAside = new SetAside(context, shared.store());
         report.term(term);
@@ -287,36 +316,34 @@ final class BackendController implements Controller {
             turn.end();
             return;
         }
-        Backend backend = connect();
-        var drift = new DriftWatch(context, backend, backlog, shared.adoption(), hold);
-        watch = drift;
-        previewer =
-                new Previewer(id.name(), backend, held, shared.store().jumps().revisions(id.target()), context.prior());
-        Supervised driftCheck = shared.supervisor().start(drift);
-        Runnable onApplied = () -> {
-            supervision.succeeded();
-            shared.telemetry().initialSync().confirmed(id.target());
-            drift.applied();
-        };
-        try {
-            if (!isRestored) {
-                turn.end();
-                new UnrestoredBackend(context, backend, backlog).run();
-            } else if (hold.awaitRelease(context, backend, backlog, drift::look)) {
-                var resync = new Resync(context, backend, term, turn, given -> Intact.isOn(backend, given, context));
-                new Reconciler(context, backend, backlog, setAside, resync, onApplied, drift::look).run();
-            }
-        } finally {
-            driftCheck.cancel();
-            drift.end();
-            watch = null;
-            previewer = null;
-        }
-    }
+        hold.begin(isRestored, shared.store().applied(id).isPresent() || sent.mayHave(Revision.NONE.next()));
+try (Backend backend = connect()) {
+  reconcile(new Drivers.Parts(context, backend, backlog, term), setAside, supervision);
+} }
+
+private void reconcile(Drivers.Parts parts, SetAside setAside, Context supervision) {
+  var drivers = new Drivers(parts, setAside, shared.releases(), hold);
+  var drift = new DriftWatch(parts, drivers, shared.adoption(), hold);
+  session = new Session(parts.backend(), parts.context().sent(), drivers, drift);
+  Supervised driftCheck = shared.supervisor().start(drift);
+  try (drivers) {
+    new Reconciler(parts, drivers, drift, hold, turn, outcome -> confirmed(outcome, parts.backend(), supervision)).run();
+  } finally {
+    driftCheck.cancel();
+    drift.end();
+    session = null;
+  }
+}
+
+private void confirmed(Outcome.Confirmed outcome, Backend backend, Context supervision) {
+  supervision.succeeded();
+  shared.telemetry().initialSync().confirmed(id.target());
+  shared.corrections().record(id, outcome, new HashedLeaves(backend.habits(), connection.drift()));
+}
 
     /** The revisions that the backend may hold; null for an ended controller, which must not take them from its successor. */
     private synchronized @Nullable SentRevisions takeOver() {
-        return backlog.isClosed() ? null : shared.holdings().take(id);
+        return backlog.isClosed() ? null : shared.sent().take(id);
     }
 
     /** Opens a connection. Each change of its session wakes the reconciler and updates the observation. */

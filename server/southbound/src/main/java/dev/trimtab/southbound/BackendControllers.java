@@ -6,7 +6,7 @@ import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.reconcile.AdapterRecord;
+import dev.trimtab.southbound.driver.AdapterRecord;
 import dev.trimtab.southbound.state.StateReports;
 import dev.trimtab.southbound.state.TargetState;
 import java.time.Duration;

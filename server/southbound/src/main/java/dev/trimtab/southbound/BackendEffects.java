@@ -10,7 +10,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.reconcile.EffectQuery;
+import dev.trimtab.southbound.driver.EffectQuery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.drift.Checked;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.action.ActionHandler;
@@ -9,8 +12,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Remark;
-import dev.trimtab.southbound.drift.DeviceConfiguration;
-import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +26,15 @@ public interface Backends {
     /** Whether there is a connection to each of its backends. */
     boolean reaches(TargetId target);
 
-    /** Compares what the target's backends have with what they were given: the first that differs. Empty where that cannot be known now. */
-    Optional<Drift> drift(TargetId target);
+    /** Compares each of the target's backends with what it was given. Changes nothing. */
+List<Checked> drift(TargetId target);
 
     /**
      * Gives the target's backends their configuration again, whatever they have, and ends their holds.
      *
      * @param freesValues whether pools may hand out again what these backends used at a restore
      */
-    void correct(TargetId target, boolean freesValues);
+    void correct(Principal user, TargetId target, boolean freesValues);
 
     /**
      * All that one backend has configured.
@@ -42,7 +44,10 @@ public interface Backends {
      */
     DeviceConfiguration read(TargetId target, String backend);
 
-    /** Tells one backend that this configuration is about to be imported from it. Fails as {@link #read} does. */
+    /** The name of one backend, which may be left out as for {@link #read}. */
+default String named(TargetId target, String backend) { return backend; }
+
+/** Tells one backend that this configuration is about to be imported from it. Fails as {@link #read} does. */
     default void prepareImport(TargetId target, String backend, String json) {}
 
     /** How far an import from one backend is, as a line for people; empty if it does not tell. Fails as {@link #read} does. */
@@ -76,8 +81,8 @@ public interface Backends {
         return Optional.empty();
     }
 
-    /** The previews of a dry run from the target's adapters. Only for a user who may read all of the target. */
-    default List<BackendPreview> previews(TargetId target, TargetChange change, boolean isUndo) {
+    /** The previews of a dry run from the target's backends. Only for a user who may read all of the target. */
+    default List<BackendPreview> previews(TargetId target, TargetChange change) {
         return List.of();
     }
 

@@ -1,5 +1,12 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.core.port.audit.Audit;
+import dev.trimtab.southbound.drift.Corrections;
+import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.drift.Checked;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -29,14 +36,13 @@ import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Adoption;
-import dev.trimtab.southbound.drift.DeviceConfiguration;
-import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.hold.Holds;
-import dev.trimtab.southbound.reconcile.Mastership;
-import dev.trimtab.southbound.reconcile.Releases;
-import dev.trimtab.southbound.reconcile.Results;
-import dev.trimtab.southbound.reconcile.SentRevisionsByBackend;
+import dev.trimtab.southbound.driver.Mastership;
+import dev.trimtab.southbound.driver.Releases;
+import dev.trimtab.southbound.records.Results;
+import dev.trimtab.southbound.records.SentRevisionsByBackend;
 import dev.trimtab.southbound.state.InitialSync;
 import dev.trimtab.southbound.state.StateReports;
 import dev.trimtab.southbound.state.Telemetry;
@@ -44,7 +50,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -79,7 +84,7 @@ public final class Southbound implements Backends, AutoCloseable {
     private final Outcomes outcomes;
     private final Results results;
     private final StateReports reports;
-    private final SentRevisionsByBackend holdings;
+    private final SentRevisionsByBackend sent;
     private final Releases releases;
     private final UnrestoredTargets unrestored;
     private final Holds holds;
@@ -114,10 +119,10 @@ public final class Southbound implements Backends, AutoCloseable {
         this.outcomes = new Outcomes(store, targets::backends);
         this.results = new Results(store, outcomes);
         this.reports = new StateReports(targets, clock);
-        this.holdings = new SentRevisionsByBackend(store, targets);
+        this.sent = new SentRevisionsByBackend(store, targets);
         this.controllers = new BackendControllers(targets, reports);
         this.releases = new Releases(store, targets, connector, mastership, controllers::retryAt);
-        this.holds = new Holds(store);
+        this.holds = new Holds(store, targets::backends);
         this.unrestored = new UnrestoredTargets(store, controllers::restart);
     }
 
@@ -135,7 +140,7 @@ public final class Southbound implements Backends, AutoCloseable {
 
     /** Starts without an observer, and without leaves that the environment owns. */
     public void start(Supervisor supervisor, TransactionService transactions) {
-        start(supervisor, transactions, ApplyObserver.NONE, (_, _) -> false);
+        start(supervisor, transactions, ApplyObserver.NONE, Audit.NONE, (_, _) -> false);
     }
 
     /**
@@ -146,7 +151,7 @@ public final class Southbound implements Backends, AutoCloseable {
     public void start(
             Supervisor supervisor,
             TransactionService transactions,
-            ApplyObserver observer,
+            ApplyObserver observer, Audit audit,
             BiPredicate<TargetId, Path> environment) {
         transactions.extend(CommitPorts.of(new BackendEffects(targets, controllers::of)));
         transactions.avoid(holds);
@@ -157,14 +162,13 @@ public final class Southbound implements Backends, AutoCloseable {
         var initialSync = new InitialSync(Duration.ofSeconds(2));
         initialSync.begin(controllers.configured().filter(this::drives).toList());
         releases.start(supervisor, transactions::awaitLog);
-        Adoption adoption = (target, present, operations) -> transactions.commit(
-                new Command(BACKENDS, operations, "taken over from the backend", "", Map.of(target, present), false));
+        Adoption adoption = (source, present, operations) -> transactions.commit(new Command(BACKENDS, operations, "taken over from the backend", "", Map.of(source.target(), present), false).withLineages(Map.of(source.target(), Lineage.importFrom(source.name()))));
         controllers.start(new BackendController.Shared(
                 store,
                 targets,
                 connector,
                 mastership,
-                holdings,
+                sent, new ChangeLog(store, transactions.earlierTargets()), new Overwritten(store), new Corrections(audit, BACKENDS),
                 results,
                 releases,
                 new RevisionMarks(store, targets),
@@ -182,47 +186,41 @@ public final class Southbound implements Backends, AutoCloseable {
 
     /** The configurations of which backends may hold something. Known when the transaction service has started. */
     public Collection<TargetSnapshot> held() {
-        return holdings.all();
+        return sent.all();
     }
 
     @Override
-    public Optional<Drift> drift(TargetId target) {
-        List<Optional<Drift>> all = new ArrayList<>();
-        try {
-            for (BackendController backend : controllers.of(target)) {
-                Optional<DriftWatch> watch = backend.watch();
-                all.add(watch.isEmpty() ? Optional.empty() : watch.get().ask());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        }
-        return all.stream()
-                .flatMap(Optional::stream)
-                .filter(drift -> drift.count() > 0 || !all.contains(Optional.<Drift>empty()))
-                .max(Comparator.comparing((Drift drift) -> drift.count() > 0)
-                        .thenComparing(drift ->
-                                drift.count() == 0 && !drift.additions().isEmpty()));
-    }
+    public List<Checked> drift(TargetId target) {
+List<Checked> all = new ArrayList<>();
+try {
+  for (BackendController backend : controllers.of(target)) {
+    Optional<DriftWatch> watch = backend.watch();
+    all.add(watch.isEmpty() ? Checked.unknown(backend.id().name(), "it is not connected yet") : watch.get().ask());
+  }
+} catch (InterruptedException _) {
+  Thread.currentThread().interrupt();
+  return List.of();
+}
+return all; }
 
     @Override
-    public void correct(TargetId target, boolean freesValues) {
-        controllers.of(target).forEach(backend -> backend.correct(freesValues));
+    public void correct(Principal user, TargetId target, boolean freesValues) {
+        controllers.of(target).forEach(backend -> backend.correct(user, freesValues));
     }
 
     @Override
     public DeviceConfiguration read(TargetId target, String backend) {
-        return watch(target, backend).read(targets.require(target).snapshot());
+        return controller(target, backend).discover(targets.require(target).snapshot());
     }
 
     @Override
     public void prepareImport(TargetId target, String backend, String json) {
-        watch(target, backend).prepareImport(json);
+        controller(target, backend).prepareImport(json);
     }
 
     @Override
     public String importProgress(TargetId target, String backend) {
-        return watch(target, backend).importProgress();
+        return controller(target, backend).importProgress();
     }
 
     @Override
@@ -230,7 +228,10 @@ public final class Southbound implements Backends, AutoCloseable {
         controllers.of(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::imported));
     }
 
-    private DriftWatch watch(TargetId target, String backend) {
+    @Override
+public String named(TargetId target, String backend) { return controller(target, backend).id().name(); }
+
+private BackendController controller(TargetId target, String backend) {
         Set<String> names = targets.backends(target);
         if (names.isEmpty()) {
             throw new Failure.FailedPrecondition("target " + target + " has no backend").asException();
@@ -243,14 +244,14 @@ public final class Southbound implements Backends, AutoCloseable {
         return controllers.of(target).stream()
                 .filter(one -> backend.isEmpty() || one.id().name().equals(backend))
                 .findFirst()
-                .flatMap(BackendController::watch)
+                
                 .orElseThrow(
                         () -> new Failure.Unavailable("the backend", PAUSE).asException()); // it was added a moment ago
     }
 
     /** Starts a drift check of the target's backends now. */
     public void compare(TargetId target) {
-        controllers.of(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::look));
+        controllers.of(target).forEach(backend -> backend.watch().ifPresent(DriftWatch::check));
     }
 
     @Override
@@ -277,10 +278,10 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
-    public List<BackendPreview> previews(TargetId target, TargetChange change, boolean isUndo) {
+    public List<BackendPreview> previews(TargetId target, TargetChange change) {
         return targets.find(target).filter(view -> view.model().id().equals(change.model())).stream()
                 .flatMap(view -> controllers.of(target).stream()
-                        .flatMap(backend -> backend.previews(change, view.snapshot(), isUndo).stream()))
+                        .flatMap(backend -> backend.previews(change, view.snapshot()).stream()))
                 .toList();
     }
 

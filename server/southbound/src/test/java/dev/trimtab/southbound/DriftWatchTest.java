@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.core.port.audit.Audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -20,7 +21,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
-import dev.trimtab.southbound.drift.DeviceConfiguration;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +77,7 @@ class DriftWatchTest {
         southbound.start(
                 supervisor,
                 server.service(),
-                ApplyObserver.NONE,
+                ApplyObserver.NONE, Audit.NONE,
                 (_, leaf) -> environmentOwnsMtu && leaf.toString().endsWith("/mtu"));
     }
 
@@ -118,11 +119,11 @@ class DriftWatchTest {
     }
 
     private List<Edit> compare() {
-        var before = southbound.drift(LEAF);
+        var before = southbound.drift(LEAF).getFirst().drift();
         southbound.compare(LEAF);
         await().until(() ->
-                southbound.drift(LEAF).isPresent() && !southbound.drift(LEAF).equals(before));
-        return southbound.drift(LEAF).orElseThrow().edits();
+                southbound.drift(LEAF).getFirst().drift().isPresent() && !southbound.drift(LEAF).getFirst().drift().equals(before));
+        return southbound.drift(LEAF).getFirst().drift().orElseThrow().edits();
     }
 
     @Test
@@ -142,7 +143,7 @@ class DriftWatchTest {
         compare();
         backends.getLast().overflows = true;
 
-        assertThat(southbound.drift(LEAF)).isEmpty();
+        assertThat(southbound.drift(LEAF).getFirst().drift()).isEmpty();
         await().until(() -> supervisor.health() == Health.DEGRADED);
 
         backends.getLast().overflows = false;
@@ -157,7 +158,7 @@ class DriftWatchTest {
         addTheDevice("report");
         compare();
         FakeBackend device = backends.getLast();
-        var request = new FutureTask<>(() -> southbound.drift(LEAF));
+        var request = new FutureTask<>(() -> southbound.drift(LEAF).getFirst().drift());
         var client = new Thread(request);
         Runnable letClientRun =
                 () -> await().until(() -> request.isDone() || client.getState() == Thread.State.TIMED_WAITING);
@@ -213,7 +214,7 @@ class DriftWatchTest {
         assertThat(compare()).hasSize(1);
         assertThat(sync()).isEqualTo("\"drifted\"");
 
-        southbound.correct(LEAF, false);
+        southbound.correct(TestServer.ADMIN, LEAF, false);
         await().until(() -> sync().equals("\"in-sync\""));
     }
 
@@ -245,11 +246,11 @@ class DriftWatchTest {
     @Test
     void nothingIsKnownOfADeviceThatIsAway() throws InterruptedException {
         addTheDevice("report");
-        await().until(() -> southbound.drift(LEAF).isPresent());
+        await().until(() -> southbound.drift(LEAF).getFirst().drift().isPresent());
 
         backends.getLast().connect(0);
 
-        assertThat(southbound.drift(LEAF)).isEmpty();
+        assertThat(southbound.drift(LEAF).getFirst().drift()).isEmpty();
     }
 
     @ParameterizedTest
@@ -285,7 +286,7 @@ class DriftWatchTest {
         southbound.compare(LEAF);
 
         await().until(() -> !backends.getLast().configuration().contains("9000"));
-        await().until(() -> southbound.drift(LEAF).orElseThrow().edits().isEmpty());
+        await().until(() -> southbound.drift(LEAF).getFirst().drift().orElseThrow().edits().isEmpty());
     }
 
     @Test
@@ -314,7 +315,7 @@ class DriftWatchTest {
 
         await().until(() -> intended().contains("9000"));
         assertThat(intended()).doesNotContain("\"x\"");
-        await().until(() -> southbound.drift(LEAF).orElseThrow().edits().isEmpty());
+        await().until(() -> southbound.drift(LEAF).getFirst().drift().orElseThrow().edits().isEmpty());
     }
 
     @Test

@@ -95,7 +95,7 @@ class EvidenceTest {
         device.connect(2);
 
         awaitState("not-verified", "does not tell what it has");
-        assertThat(southbound.drift(LEAF)).isEmpty();
+        assertThat(southbound.drift(LEAF).getFirst().drift()).isEmpty();
     }
 
     @Test
@@ -107,7 +107,7 @@ class EvidenceTest {
         southbound.compare(LEAF);
 
         awaitState("not-verified", "lost its configuration");
-        southbound.correct(LEAF, false);
+        southbound.correct(TestServer.ADMIN, LEAF, false);
         awaitState("in-sync");
         assertThat(device.configuration()).contains("p1");
     }
@@ -157,10 +157,10 @@ class EvidenceTest {
         device.configure("/ports/rule[id=c]", "{\"id\":\"c\"}");
         device.configure("/ports/hop", "[\"x\",\"y\"]");
         assertThat(await().until(
-                                () -> southbound.drift(LEAF),
+                                () -> southbound.drift(LEAF).getFirst().drift(),
                                 found -> found.filter(one -> one.count() == 2).isPresent()))
                 .isPresent();
-        southbound.correct(LEAF, false);
+        southbound.correct(TestServer.ADMIN, LEAF, false);
         awaitState("\"in-sync\"");
         assertThat(device.configuration()).contains(reversed, "[\"y\",\"x\"]");
     }
@@ -212,7 +212,7 @@ class EvidenceTest {
         int sent = device.changes().size();
         device.reset();
 
-        southbound.correct(LEAF, false);
+        southbound.correct(TestServer.ADMIN, LEAF, false);
 
         await().atMost(LONG).until(() -> device.configuration().contains("\"r299\""));
         assertThat(rules(device.configuration())).hasSize(300).isEqualTo(rules(whole));

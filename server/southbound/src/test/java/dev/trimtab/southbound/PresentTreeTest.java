@@ -10,7 +10,7 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend.Reading;
-import dev.trimtab.southbound.diff.PresentTree;
+import dev.trimtab.southbound.observe.PresentTree;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -21,8 +21,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.diff.PresentTree;
-import dev.trimtab.southbound.drift.DeviceConfiguration;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.drift.Drift;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -159,7 +159,7 @@ class ReadBackTest {
         device().configure("/acl/rule[id=deny]", "{}");
         device().remove("/acl/rule[id=web]");
 
-        southbound.correct(ROUTER, false);
+        southbound.correct(TestServer.ADMIN, ROUTER, false);
 
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(device().at("/acl/rule")).containsSubsequence("web", "ssh", "deny"));
@@ -171,7 +171,7 @@ class ReadBackTest {
         assertThat(device().at("/acl/rule")).containsSubsequence("dns", "web", "ssh", "deny");
 
         device().remove("/acl/rule[id=ssh]");
-        southbound.correct(ROUTER, false);
+        southbound.correct(TestServer.ADMIN, ROUTER, false);
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(device().at("/acl/rule")).containsSubsequence("web", "ssh", "deny"));
 
@@ -215,7 +215,7 @@ class ReadBackTest {
         restart();
         assertThat(paths(compare().edits())).containsExactly(deleted);
         assertThat(compare().additions()).isEmpty();
-        southbound.correct(ROUTER, false);
+        southbound.correct(TestServer.ADMIN, ROUTER, false);
         await().atMost(LONG).until(() -> compare().edits().isEmpty());
         assertThat(device().at(deleted)).isEmpty();
     }
@@ -230,7 +230,7 @@ class ReadBackTest {
         device().habit = _ -> {};
         device().configure(ANN + "/uid", "7");
 
-        southbound.correct(ROUTER, false);
+        southbound.correct(TestServer.ADMIN, ROUTER, false);
 
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(device().at(ANN)).contains("7").doesNotContain("shell"));
@@ -257,7 +257,7 @@ class ReadBackTest {
 
         assertThat(outcome(update(ANN + "/password", "'next'")).status()).isEqualTo(expected);
 
-        southbound.correct(ROUTER, false);
+        southbound.correct(TestServer.ADMIN, ROUTER, false);
         outcome(update("/login/banner", "'after the correction'"));
         assertThat(compare().edits()).hasSize(expected == Status.DIFFERS ? 1 : 0);
     }
@@ -409,17 +409,16 @@ class ReadBackTest {
     }
 
     @Test
-    void readingBackIsOneExchangeForAnyNumberOfPlaces() throws InterruptedException {
+    void readingBeforeAndAfterIsOneExchangeEachForAnyNumberOfPlaces() throws InterruptedException {
         add("'drift':'report'");
         outcome(IntStream.range(0, 50).mapToObj(i -> user("u" + i)).toArray(Operation[]::new));
         compare();
         int before = device().exchanges.get();
 
         outcome(IntStream.range(0, 50)
-                .mapToObj(i -> update("/login/user[name=u" + i + "]/shell", "'sh'"))
-                .toArray(Operation[]::new));
+                .mapToObj(i -> update("/login/user[name=u" + i + "]/shell", "'sh'")).toArray(Operation[]::new));
 
-        assertThat(device().exchanges).hasValue(before + 1);
+assertThat(device().exchanges).hasValue(before + 2);
     }
 
     @Test
@@ -431,25 +430,24 @@ class ReadBackTest {
     }
 
     @Test
-    void deviceThatCannotBeReadKeepsApplied() throws InterruptedException {
+    void changeAtADeviceThatCannotBeReadIsNotVerified() throws InterruptedException {
         add("'drift':'report'");
         device().conceal();
 
         assertThat(outcome(user("ann")))
                 .extracting(TargetResult::status, TargetResult::message)
-                .containsExactly(Status.APPLIED, "");
+                .containsExactly(Status.NOT_VERIFIED, "");
     }
 
     @Test
     void readWithoutAnAnswerDelaysOneChangeOnly() throws InterruptedException {
         add("'drift':'report'");
         device().readsTimeOut = true;
-        int before = device().exchanges.get();
+assertThat(outcome(user("ann")).status()).isEqualTo(Status.NOT_VERIFIED);
 
-        assertThat(outcome(user("ann")).status()).isEqualTo(Status.APPLIED);
-        assertThat(outcome(user("bob")).status()).isEqualTo(Status.APPLIED);
+device().readsTimeOut = false;
 
-        assertThat(device().exchanges).hasValue(before + 1);
+assertThat(outcome(user("bob")).message()).as("it is not read").contains("could not be read back");
     }
 
     @Test
@@ -461,7 +459,7 @@ class ReadBackTest {
         assertThat(compare().edits()).isEmpty();
         restart();
         outcome(update("/login/banner", "'hello'"));
-        southbound.correct(ROUTER, false);
+        southbound.correct(TestServer.ADMIN, ROUTER, false);
         outcome(update("/login/banner", "'again'"));
 
         assertThat(compare().edits()).isEmpty();
@@ -477,7 +475,7 @@ class ReadBackTest {
         device().configure(ANN + "/password", "\"#theirs\"");
 
         assertThat(paths(compare().edits())).containsExactly(ANN + "/password");
-        southbound.correct(ROUTER, false);
+        southbound.correct(TestServer.ADMIN, ROUTER, false);
         await().atMost(LONG).until(() -> compare().edits().isEmpty());
         assertThat(device().at(ANN + "/password")).isEqualTo("\"#2\"");
     }
@@ -628,7 +626,7 @@ class ReadBackTest {
         outcome(update("/login/banner", "'hello'"));
         assertThat(device().at("/acl")).as("only a correction deletes").contains("all");
 
-        southbound.correct(ROUTER, false);
+        southbound.correct(TestServer.ADMIN, ROUTER, false);
 
         await().atMost(LONG).until(() -> compare().edits().isEmpty());
         assertThat(device().at("/acl")).doesNotContain("all").contains("deny");
@@ -713,7 +711,7 @@ class ReadBackTest {
 
     private Drift compare() {
         return await().atMost(LONG)
-                .until(() -> southbound.drift(ROUTER), Optional::isPresent)
+                .until(() -> southbound.drift(ROUTER).getFirst().drift(), Optional::isPresent)
                 .orElseThrow();
     }
 

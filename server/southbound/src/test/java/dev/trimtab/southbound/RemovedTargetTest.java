@@ -1,5 +1,12 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.hold.Holds;
+import dev.trimtab.southbound.records.Overwritten;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.claims.Claims;
@@ -14,18 +21,16 @@ import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.diff.DeviceMemory;
-import dev.trimtab.southbound.diff.PriorValues;
-import dev.trimtab.southbound.reconcile.BackendContext;
-import dev.trimtab.southbound.reconcile.Backlog;
-import dev.trimtab.southbound.reconcile.LateSets;
-import dev.trimtab.southbound.reconcile.Mastership;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.LateSets;
+import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.reconcile.Reconciler;
-import dev.trimtab.southbound.reconcile.Releases;
-import dev.trimtab.southbound.reconcile.Results;
-import dev.trimtab.southbound.reconcile.Resync;
-import dev.trimtab.southbound.reconcile.SentRevisions;
-import dev.trimtab.southbound.reconcile.SetAside;
+import dev.trimtab.southbound.driver.Releases;
+import dev.trimtab.southbound.records.Results;
+
+import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.driver.SetAside;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.StateReports;
@@ -99,26 +104,20 @@ class RemovedTargetTest {
                     new Results(server.store(), new Outcomes(server.store(), _ -> Set.of())),
                     report,
                     new Accounting(report),
-                    releases,
                     new RevisionMarks(server.store(), server.targets()),
-                    server.store()::transaction,
+                    new ChangeLog(server.store(), server.service().earlierTargets()),
                     Clock.systemUTC(),
                     ApplyObserver.NONE,
                     _ -> Claims.NONE,
-                    new PriorValues(server.store(), BackendId.of(SHOP)),
-                    new DeviceMemory(server.store(), BackendId.of(SHOP)),
+                    new BackendRecords(server.store(), BackendId.of(SHOP)),
+                    new Overwritten(server.store()),
                     (_, _) -> false);
             backlog.signal();
 
-            new Reconciler(
-                            context,
-                            backend,
-                            backlog,
-                            new SetAside(context, server.store()),
-                            new Resync(context, backend, 1, new Pacer(1, Duration.ofSeconds(1)).turn(), _ -> false),
-                            () -> {},
-                            () -> {})
-                    .run();
+            var parts = new Drivers.Parts(context, backend, backlog, 1);
+Hold hold = new Holds(server.store(), server.targets()::backends).of(context.id(), context.connection(), report);
+var drivers = new Drivers(parts, new SetAside(context, server.store()), releases, hold);
+new Reconciler(parts, drivers, new DriftWatch(parts, drivers, (_, _, _) -> {}, hold), hold, new Pacer(1, Duration.ofSeconds(1)).turn(), _ -> {}).run();
 
             assertThat(backlog.isClosed()).isTrue();
             assertThat(sent).isEmpty();

@@ -1,5 +1,8 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.plan.ChangePlanner;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.southbound.plan.PriorState;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,12 +29,12 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
-import dev.trimtab.southbound.diff.Basis;
-import dev.trimtab.southbound.diff.DeviceMemory;
-import dev.trimtab.southbound.diff.DeviceReads;
+import dev.trimtab.southbound.plan.Basis;
+import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.diff.PriorValues;
-import dev.trimtab.southbound.diff.SharedDeviceDiff;
+import dev.trimtab.southbound.records.PriorValues;
+import dev.trimtab.southbound.plan.SharedDeviceDiff;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -219,8 +222,8 @@ class ServiceOrderTest {
 
     private String returning(Map<Path, Set<String>> ownedLists, Edit edit) {
         var change = new TargetChange(
-                model.id(), sent.revision(), List.of(edit), Optional.empty(), Optional.empty(), Map.of(), ownedLists);
-        return basis(sent).prior().returning(change, sent).stream()
+                model.id(), sent.revision(), List.of(edit), Optional.empty(), Optional.empty(), Map.of(), ownedLists, Lineage.NONE);
+        return PriorState.returning(basis(sent).prior(), change, sent).stream()
                 .map(saved -> saved.instance().path() + " "
                         + JsonWriter.text(saved.instance().schema(), saved.node()))
                 .collect(Collectors.joining());
@@ -270,29 +273,33 @@ class ServiceOrderTest {
                 BOX, Path.parse(path), new Value.Json(json.getBytes(StandardCharsets.UTF_8), true)));
         TargetSnapshot intended =
                 server.targets().require(BOX).snapshot().with(LazyRenderState.of(new ClaimState(claims, null)));
-        device.set(SharedDeviceDiff.between(
+        apply(SharedDeviceDiff.between(
                         List.of(sent),
                         intended,
                         basis(intended),
                         Difference.paths(sent, intended),
                         new DeviceReads(device))
-                .change(1));
+                );
         sent = intended;
     }
 
     private void correct() throws Exception {
-        device.set(SharedDeviceDiff.whole(List.of(sent), sent, basis(sent), new DeviceReads(device))
-                .change(1));
+        apply(SharedDeviceDiff.whole(List.of(sent), sent, basis(sent), new DeviceReads(device))
+                );
     }
 
-    private Basis basis(TargetSnapshot intended) {
+    private void apply(SharedDeviceDiff diff) throws Exception {
+diff.prior().store(new PriorValues(server.store(), BackendId.of(BOX)));
+device.set(diff.change(1)); }
+
+private Basis basis(TargetSnapshot intended) {
         return new Basis(
                 List.of(sent),
                 Optional.of(sent),
                 ClaimState.of(intended.renderState().ifKnown().orElseThrow()).claims(),
                 new PriorValues(server.store(), BackendId.of(BOX)),
                 new DeviceMemory(server.store(), BackendId.of(BOX)),
-                List.of());
+                List.of(), new ChangePlanner.Options(false, Map.of(), true, List.of()));
     }
 
     /** A colleague gives the device this order. The entries with capital letters are theirs. */

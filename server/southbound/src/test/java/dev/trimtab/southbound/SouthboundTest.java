@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.southbound.driver.BackendPreview;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

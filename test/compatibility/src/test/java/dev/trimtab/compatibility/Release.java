@@ -27,7 +27,9 @@ enum Release {
     FORMAT_5("497addd4", 3),
 
     /** Likewise. Its key file and its signing key were changed. */
-    FORMAT_6("6caf12a4", 4);
+    FORMAT_6("6caf12a4", 4),
+/** 0.5.0, which has format 6 too. */
+VERSION_0_5_0("c3c27b8d", 5);
 
     private static final int BLOCK_BYTES = 1 << 16;
 

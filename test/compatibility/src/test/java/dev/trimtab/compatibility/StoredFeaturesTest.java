@@ -1,5 +1,6 @@
 package dev.trimtab.compatibility;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
     "VERSION_0_4_0, BACKUP",
     "VERSION_0_4_0, MEMBER",
     "FORMAT_5, FOLDER",
-    "FORMAT_6, FOLDER"
+    "FORMAT_6, FOLDER", "VERSION_0_5_0, FOLDER"
 })
 @SuppressWarnings("NullAway.Init") // open() sets the static fields
 @Needs("netconfd")
@@ -38,10 +39,12 @@ class StoredFeaturesTest {
     private static RecordedBackends backends;
     private static CurrentServer server;
 
-    private final Source source;
+    private final Release release;
+private final Source source;
 
     StoredFeaturesTest(Release release, Source source) {
-        this.source = source;
+        this.release = release;
+this.source = source;
     }
 
     @BeforeParameterizedClassInvocation
@@ -123,7 +126,19 @@ class StoredFeaturesTest {
         }
     }
 
-    /** An undo uninstalls only what the ledger has as created. After a restore the ledger is void, and the release is adopted. */
+    @Test
+void undoOfAStoredImportLeavesTheDeviceAlone() throws IOException {
+  assumeTrue(release == Release.VERSION_0_5_0, "earlier recordings have no import");
+  deviceGetsTheUndoWithTheStoredCredentials();
+  JsonNode imported = find(expected("transactions").required("transactions"), "comment", "imported from the backend");
+
+  JsonNode undo = server.send("POST", "/api/v1/transactions/" + imported.required("transaction") + "/rollback", "");
+
+  await().untilAsserted(() -> assertThat(server.get("/api/v1/transactions/" + undo.required("transaction")).findValuesAsText("status")).contains("applied"));
+  try (Ncclient device = backends.device().client()) { assertThat(device.read("running", "//radio/power")).containsExactly("10"); }
+}
+
+/** An undo uninstalls only what the ledger has as created. After a restore the ledger is void, and the release is adopted. */
     @Test
     void releaseInTheLedgerIsUninstalled() throws IOException {
         await().untilAsserted(

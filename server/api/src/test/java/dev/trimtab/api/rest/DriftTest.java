@@ -9,7 +9,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
-import dev.trimtab.southbound.drift.DeviceConfiguration;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.drift.Drift;
 import java.time.Instant;
 import java.util.List;

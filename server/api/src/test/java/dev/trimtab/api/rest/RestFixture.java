@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest;
 
+import dev.trimtab.southbound.drift.Checked;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.access.audit.AuditLog;
@@ -52,7 +53,7 @@ import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
 import dev.trimtab.southbound.Backends;
-import dev.trimtab.southbound.drift.DeviceConfiguration;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.store.backup.Backups;
 import dev.trimtab.testing.Timeouts;
@@ -304,9 +305,7 @@ public final class RestFixture implements AutoCloseable {
         }
 
         @Override
-        public Optional<Drift> drift(TargetId target) {
-            return Optional.ofNullable(drift);
-        }
+        public List<Checked> drift(TargetId target) { return List.of(new Checked("default", Optional.ofNullable(drift), "")); }
 
         @Override
         public DeviceConfiguration read(TargetId target, String backend) {
@@ -314,7 +313,7 @@ public final class RestFixture implements AutoCloseable {
         }
 
         @Override
-        public void correct(TargetId target, boolean freesValues) {
+        public void correct(Principal user, TargetId target, boolean freesValues) {
             corrected.add(target);
         }
 

@@ -9,7 +9,7 @@ import dev.trimtab.api.rest.RestFixture.Answer;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.feature.services.ServicesFeature;
 import dev.trimtab.model.Path;
-import dev.trimtab.southbound.drift.DeviceConfiguration;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.drift.Drift;
 import java.time.Duration;
 import java.time.Instant;

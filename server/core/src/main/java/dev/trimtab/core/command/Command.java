@@ -1,5 +1,7 @@
 package dev.trimtab.core.command;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
@@ -139,4 +141,7 @@ public record Command(
     public Command asDryRun() {
         return new Command(principal, operations, comment, "", expected, true, List.of(), source, confirmation, undone, lineages);
     }
+
+/** The targets of its operations and of its expected revisions. */
+public Set<TargetId> targets() { Set<TargetId> targets = new HashSet<>(expected.keySet()); operations.forEach(operation -> targets.add(operation.target())); return targets; }
 }

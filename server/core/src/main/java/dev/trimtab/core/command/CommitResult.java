@@ -1,5 +1,6 @@
 package dev.trimtab.core.command;
 
+import java.util.Set;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
@@ -20,6 +21,7 @@ import java.util.Map;
  * @param objections of a dry run: why the same command would not be committed as it is
  * @param hidden the targets that only the renderer changed, and of which the principal may not read all. Never shown; for waiting.
  *     Those of which they may read nothing are not in {@code targets}
+ * @param named the targets that the command named, whether or not it changed them; for waiting
  */
 public record CommitResult(
         long index,
@@ -30,7 +32,7 @@ public record CommitResult(
         boolean isUndo,
         List<Objection> objections,
         Map<TargetId, Revision> hidden,
-        Notices notices) {
+        Notices notices, Set<TargetId> named) {
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
@@ -40,35 +42,37 @@ public record CommitResult(
     }
 
     public CommitResult(long index, Instant time, Map<TargetId, TargetChange> targets) {
-        this(index, time, targets, List.of(), List.of(), false, List.of(), Map.of(), Notices.NONE);
+        this(index, time, targets, List.of(), List.of(), false, List.of(), Map.of(), Notices.NONE, Set.of());
     }
 
     public CommitResult withAllocated(List<Allocated> values) {
-        return new CommitResult(index, time, targets, values, effects, isUndo, objections, hidden, notices);
+        return new CommitResult(index, time, targets, values, effects, isUndo, objections, hidden, notices, named);
     }
 
     public CommitResult withTargets(Map<TargetId, TargetChange> others) {
-        return new CommitResult(index, time, others, allocated, effects, isUndo, objections, hidden, notices);
+        return new CommitResult(index, time, others, allocated, effects, isUndo, objections, hidden, notices, named);
     }
 
     public CommitResult withHidden(Map<TargetId, Revision> others) {
-        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, others, notices);
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, others, notices, named);
     }
 
     public CommitResult withEffects(List<DestructiveEffect> others) {
-        return new CommitResult(index, time, targets, allocated, others, isUndo, objections, hidden, notices);
+        return new CommitResult(index, time, targets, allocated, others, isUndo, objections, hidden, notices, named);
     }
 
     public CommitResult asUndo(boolean undoes) {
-        return new CommitResult(index, time, targets, allocated, effects, undoes, objections, hidden, notices);
+        return new CommitResult(index, time, targets, allocated, effects, undoes, objections, hidden, notices, named);
     }
 
     public CommitResult withObjections(List<Objection> others) {
-        return new CommitResult(index, time, targets, allocated, effects, isUndo, others, hidden, notices);
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, others, hidden, notices, named);
     }
 
-    public CommitResult withNotices(Notices others) {
-        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, hidden, others);
+    public CommitResult withNamed(Set<TargetId> others) { return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, hidden, notices, others); }
+
+public CommitResult withNotices(Notices others) {
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, hidden, others, named);
     }
 
     /** Throws the first denial of a dry run, but for those of some checks. */

@@ -1,5 +1,6 @@
 package dev.trimtab.core.command;
 
+import java.util.stream.Stream;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -28,4 +29,6 @@ public record Notices(List<String> warnings, List<Transfer> transfers, List<Inef
         transfers = List.copyOf(transfers);
         ineffective = List.copyOf(ineffective);
     }
+
+public Notices withWarning(String warning) { return new Notices(Stream.concat(warnings.stream(), Stream.of(warning)).toList(), transfers, ineffective); }
 }

@@ -50,7 +50,7 @@ public record TargetResult(
         SUPERSEDED,
         /** An adapter has it, and its systems do not have it yet. It is no answer: {@link Outcomes#of} leaves it out. */
         PENDING,
-        /** An adapter has handed it on, and cannot read whether it is in effect. */
+        /** The backend has taken it, and it cannot be read whether it is in effect. */
         NOT_VERIFIED,
         /** A device confirmed it, and shows something else. The message begins with {@link #NOT_AS_SENT}. */
         DIFFERS;

@@ -39,7 +39,7 @@ final class VisibleResults {
         return command.dryRun()
                 ? result.withTargets(dryRuns.of(command, result.targets()))
                         .withObjections(failures.ofObjections(command, result.objections()))
-                : result;
+                : result.withNamed(command.targets());
     }
 
     CommitResult of(Principal reader, CommitResult earlier) {

@@ -221,35 +221,6 @@ public interface Backend extends AutoCloseable {
         return Optional.of(Forecast.NONE);
     }
 
-    /**
-     * What an adapter's systems have otherwise than a configuration.
-     *
-     * @param unknown why some of it could not be compared, a sentence each
-     */
-    record Compared(List<Inspection.Difference> differences, List<String> unknown) {}
-
-    /** Whether it is an adapter that answers {@link #compare}, and knows all {@link BackendChange.Marks}. Known as {@link #features} are. */
-    default boolean compares() {
-        return false;
-    }
-
-    /**
-     * Has an adapter compare its systems with a configuration. Writes nothing, and may be asked from any thread.
-     *
-     * @param configuration as JSON; empty for the one that the adapter accepted last
-     */
-    default Compared compare(String configuration) throws BackendRefusedException, BackendUnavailableException {
-        throw new BackendRefusedException("the adapter cannot compare its systems");
-    }
-
-    /** Makes the next Set to an adapter correct the drift. */
-    default void prepareCorrection() throws BackendRefusedException, BackendUnavailableException {
-        Optional<Inspection> inspection = inspection();
-        if (inspection.isPresent()) {
-            inspection.get().prepareCorrection();
-        }
-    }
-
     /** Present for an adapter that reads its systems in the terms of the model; known as {@link #features} are. */
     default Optional<Inspection> inspection() {
         return Optional.empty();

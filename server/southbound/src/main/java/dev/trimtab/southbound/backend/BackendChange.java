@@ -25,24 +25,8 @@ public record BackendChange(
      * The flags that keep an adapter from destroying something by accident. Source: ADR 86.
      *
      * @param name of the configuration that the change leads to
-     * @param undone where undos have made the change; empty with {@code isUndo} if that is not known
-     * @param imported where an import from this backend, or its undo, has made the change. Nothing is written for these
-     * @param isHeld whether the backend is held. It then carries out suspensions, and nothing else
-     * @param reportsDrift whether drift is corrected only on request
      */
-    public record Marks(
-            String name,
-            boolean isUndo,
-            boolean isUnconfirmed,
-            long revision,
-            List<Path> undone,
-            List<Path> imported,
-            boolean isHeld,
-            boolean reportsDrift) {
-        public Marks(String name, boolean isUndo, boolean isUnconfirmed, long revision) {
-            this(name, isUndo, isUnconfirmed, revision, List.of(), List.of(), false, false);
-        }
-    }
+    public record Marks(String name, boolean isUndo, boolean isUnconfirmed, long revision) {}
 
     /** The transaction that led to a change. */
     public record Origin(long transaction, String author, String comment, Instant time) {}

@@ -24,7 +24,7 @@ public final class ChangedPaths {
      *
      * @param isWhole whether an ordered list stands for what changed in it, since one entry does not show its place
      */
-    static List<Path> places(LoadedModel model, List<Path> paths, Predicate<Path> isWhole) {
+    public static List<Path> places(LoadedModel model, List<Path> paths, Predicate<Path> isWhole) {
         Map<Path, Boolean> lists = new HashMap<>();
         return paths.stream()
                 .filter(path -> !Annotations.isAt(path))

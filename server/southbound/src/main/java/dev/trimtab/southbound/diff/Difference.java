@@ -132,7 +132,7 @@ public final class Difference {
                 .toList();
     }
 
-    static byte[] json(SchemaNode schema, NormalizedNode node) {
+    public static byte[] json(SchemaNode schema, NormalizedNode node) {
         return JsonWriter.write(schema, node, PLAIN, Visibility.ALL);
     }
 }

@@ -1,5 +1,10 @@
 package dev.trimtab.southbound.diff;
 
+import java.util.function.Consumer;
+import java.time.Instant;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.Revision;
+import dev.trimtab.engine.schema.TreeDraft;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.NodeKey;
@@ -107,7 +112,7 @@ public final class Nodes {
                 : with(configuration, TreeEdits.applied(configuration.intended(), configuration.model(), edits));
     }
 
-    static TargetSnapshot with(TargetSnapshot configuration, DataTreeSnapshot tree) {
+    public static TargetSnapshot with(TargetSnapshot configuration, DataTreeSnapshot tree) {
         return new TargetSnapshot(
                         configuration.target(),
                         configuration.served(),
@@ -162,17 +167,17 @@ public final class Nodes {
     }
 
     /** Whether a configuration has a node with just this content. */
-    static boolean isIn(TargetSnapshot configuration, Match node) {
+    public static boolean isIn(TargetSnapshot configuration, Match node) {
         return at(configuration, node.instance().path()).stream()
                 .anyMatch(ours -> ours.node().equals(node.node()));
     }
 
-    static boolean has(TargetSnapshot configuration, NodeKey node) {
+    public static boolean has(TargetSnapshot configuration, NodeKey node) {
         return at(configuration, node.path()).stream().anyMatch(found -> has(found, node));
     }
 
     /** For a value of a leaf-list, a lookup is enough, except in a union whose members have the same texts. */
-    static boolean has(Match found, NodeKey node) {
+    public static boolean has(Match found, NodeKey node) {
         String wanted = node.value().orElse(null);
         if (wanted == null || !(found.node() instanceof LeafSetNode<?> list)) {
             return wanted == null;
@@ -185,4 +190,39 @@ public final class Nodes {
                 || list.body().stream()
                         .anyMatch(one -> schema.type().canonical(one.body()).equals(wanted));
     }
+
+
+
+    /** Whether the entry around a leaf cannot be without it: OpenConfig's keys refer to a leaf of the same name below. */
+    public static boolean repeatsKey(Match leaf) {
+        return repeatsKey(leaf.instance().schema());
+    }
+
+    /** The same for a leaf of a model. */
+    public static boolean repeatsKey(SchemaNode schema) {
+        SchemaNode list = schema.parent();
+        while (list != null && list.kind() != SchemaNode.Kind.LIST) {
+            list = list.parent();
+        }
+        return list != null
+                && list.keyNodes().stream()
+                        .anyMatch(key ->
+                                key.name().equals(schema.name()) && key.type().base() == LeafType.Base.LEAFREF);
+    }
+
+/** A configuration of the same target and model that has nothing. */
+public static TargetSnapshot empty(TargetSnapshot like) {
+  return new TargetSnapshot(like.target(), like.served(), Revision.NONE, 0, Instant.EPOCH, like.model().newOperationalTree().takeSnapshot());
+}
+
+/** As {@link #edited}, for edits whose parents may be missing. */
+public static TargetSnapshot written(TargetSnapshot configuration, List<Edit> edits) {
+  return edits.isEmpty() ? configuration : changed(configuration, draft -> TreeEdits.write(draft, configuration.model(), edits));
+}
+
+public static TargetSnapshot changed(TargetSnapshot configuration, Consumer<TreeDraft> change) {
+  var draft = new TreeDraft(configuration.intended().newModification());
+  change.accept(draft);
+  return with(configuration, TreeEdits.after(draft.finish()));
+}
 }

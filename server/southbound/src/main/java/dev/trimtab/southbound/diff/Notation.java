@@ -14,7 +14,7 @@ public final class Notation {
         return one.equals(other) || plain(one).equals(plain(other));
     }
 
-    static String plain(String text) {
+    public static String plain(String text) {
         if (OCTETS.matcher(text).matches()) {
             return text.toLowerCase(java.util.Locale.ROOT).replace('-', ':');
         }

@@ -17,14 +17,14 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /** Makes the updates of a change, at paths that every device has. */
-final class Updates {
+public final class Updates {
     private Updates() {}
 
     /**
      * Sends a container, or a list as a whole, within the entry or the root around it. A change has no path for a whole list, and devices
      * whose schema leaves out the containers around lists have none for those.
      */
-    static Update of(Instance at, NormalizedNode node) {
+    public static Update of(Instance at, NormalizedNode node) {
         SchemaNode schema = at.schema();
         Path path = at.path();
         NormalizedNode content = node;
@@ -39,7 +39,7 @@ final class Updates {
     }
 
     /** Some entries of an ordered list, in their order. */
-    static Update ofEntries(Instance list, List<Match> entries) {
+    public static Update ofEntries(Instance list, List<Match> entries) {
         var some = ImmutableNodes.newUserMapBuilder()
                 .withNodeIdentifier(list.schema().id());
         entries.forEach(entry -> some.withChild((MapEntryNode) entry.node()));

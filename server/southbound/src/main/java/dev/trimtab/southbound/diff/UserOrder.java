@@ -1,5 +1,11 @@
 package dev.trimtab.southbound.diff;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.Map;
+import com.google.common.collect.Maps;
+import dev.trimtab.engine.schema.Match;
+import java.util.stream.Stream;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -27,7 +33,7 @@ public final class UserOrder {
     private UserOrder() {}
 
     /** Whether the order in {@code after} differs from the one that appending the new entries gives. */
-    static boolean differs(TargetSnapshot before, TargetSnapshot after, Path list) {
+    public static boolean differs(TargetSnapshot before, TargetSnapshot after, Path list) {
         List<Path> now = entries(after, list);
         Set<Path> present = new HashSet<>(now);
         List<Path> kept =
@@ -36,7 +42,7 @@ public final class UserOrder {
     }
 
     /** Whether entries were added or moved. */
-    static boolean placesEntries(TargetSnapshot before, TargetSnapshot after, Path list) {
+    public static boolean placesEntries(TargetSnapshot before, TargetSnapshot after, Path list) {
         List<Path> now = entries(after, list);
         Set<Path> present = new HashSet<>(now);
         return !entries(before, list).stream()
@@ -52,11 +58,11 @@ public final class UserOrder {
     }
 
     /** Whether {@code at} is an ordered list as a whole. */
-    static boolean isList(Instance at) {
+    public static boolean isList(Instance at) {
         return at.schema().kind() == Kind.LIST && at.schema().orderedByUser() && !at.isEntry();
     }
 
-    static boolean isEntry(Instance at) {
+    public static boolean isEntry(Instance at) {
         return at.isEntry() && at.schema().orderedByUser();
     }
 
@@ -84,14 +90,14 @@ public final class UserOrder {
     }
 
     /** Whether a node is or has an ordered list. */
-    static boolean isIn(NormalizedNode node) {
+    public static boolean isIn(NormalizedNode node) {
         return node instanceof UserMapNode
                 || (node instanceof NormalizedNodeContainer<?> parent
                         && parent.body().stream().anyMatch(UserOrder::isIn));
     }
 
     /** A node without the ordered lists in it. */
-    static NormalizedNode without(NormalizedNode node) {
+    public static NormalizedNode without(NormalizedNode node) {
         if (!isIn(node)) {
             return node;
         }
@@ -128,4 +134,13 @@ public final class UserOrder {
                 .map(child -> (DataContainerChild) without(child))
                 .toList();
     }
+
+/** The entries whose paths an order has take each other's positions. The others stay where they are. */
+public static List<Match> arranged(List<Match> entries, List<String> order) {
+ Map<String, Match> byPath = Maps.uniqueIndex(entries, entry -> entry.instance().path().toString());
+ Set<String> named = Set.copyOf(order);
+ Iterator<Match> next = order.stream().flatMap(path -> Stream.ofNullable(byPath.get(path))).iterator();
+ List<Match> arranged = new ArrayList<>();
+ byPath.forEach((path, entry) -> arranged.add(named.contains(path) ? next.next() : entry));
+ return arranged; }
 }

@@ -1,4 +1,4 @@
-/** Works out the deletes, replacements and updates that bring a backend from one configuration to another. */
+/** Lookups and differences in configurations. Knows no backend. */
 @NullMarked
 package dev.trimtab.southbound.diff;
 

@@ -1,8 +1,8 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.model.Revision;
-import dev.trimtab.model.TargetId;
 import java.util.List;
 
 /** Makes what a backend has the configuration of its target. */
@@ -15,5 +15,5 @@ public interface Adoption {
      * @throws dev.trimtab.engine.failure.FailureException when that configuration is not valid; with {@code Conflict} if the target is at
      *     another revision by now: what somebody has just changed is not undone
      */
-    void commit(TargetId target, Revision present, List<Operation> operations);
+    void commit(BackendId source, Revision present, List<Operation> operations);
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -48,6 +49,7 @@ public record Drift(
         Map<Path, List<Path>> orders,
         boolean hasLostMost) {
     static final int EDITS_MAX = 1000;
+public static final String NOT_ADOPTABLE = "the model has no place for what differs, so it cannot be adopted; import it, or correct the backend";
 
     public Drift {
         edits = List.copyOf(edits);

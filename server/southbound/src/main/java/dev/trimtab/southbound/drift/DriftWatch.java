@@ -1,5 +1,10 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.core.authz.Principal;
+import com.google.common.collect.Sets;
 import com.google.common.collect.Maps;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Operation;
@@ -16,14 +21,12 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
-import dev.trimtab.southbound.diff.DeviceReads;
+import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.hold.Hold;
-import dev.trimtab.southbound.reconcile.BackendContext;
-import dev.trimtab.southbound.reconcile.Backlog;
-import dev.trimtab.southbound.state.Observation;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.state.StateReport;
-import dev.trimtab.southbound.state.SystemsBehind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +46,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class DriftWatch implements Controller {
     private static final Logger log = LoggerFactory.getLogger(DriftWatch.class);
-    private static final String FAILED = "the comparison failed; the server's log has the cause";
+    private static final String CHANGING = "a change is on its way";
+private static final String FAILED = "the comparison failed; the server's log has the cause";
     /** The delay of a drift check while the backend is being changed. */
     private static final Duration SOON = Duration.ofSeconds(2);
 
@@ -62,9 +65,14 @@ public final class DriftWatch implements Controller {
     private final TargetId target;
     private final Policy policy;
     private final Duration interval;
-    private volatile @Nullable Drift found;
-    /** Whether {@link #found} is still true. */
-    private volatile boolean known;
+    private final Drivers drivers;
+private volatile Checked last;
+
+/** The drift that the policy has seen last. */
+private @Nullable Drift settled;
+
+/** The {@link System#nanoTime} of the next check that applies the policy. */
+private long nextCheck;
     /** Comparisons that have ended. */
     private long looks;
     /** Comparisons that have begun. */
@@ -78,46 +86,46 @@ public final class DriftWatch implements Controller {
     /** Whether the last comparison ended with an exception. */
     private volatile boolean failed;
 
-    private boolean due;
+    private boolean isLookDue;
+private boolean isCheckDue;
     private boolean ended;
     /** Whether what is applied next comes from here. */
     private boolean acted;
     /** Whether somebody has asked for a correction that is not confirmed yet. */
     private boolean isCorrecting;
 
-    public DriftWatch(BackendContext context, Backend backend, Backlog backlog, Adoption adoption, Hold hold) {
-        this.hold = hold;
-        this.context = context;
-        this.backend = backend;
-        this.backlog = backlog;
+    public DriftWatch(Drivers.Parts parts, Drivers drivers, Adoption adoption, Hold hold) {
+this.hold = hold; this.context = parts.context(); this.backend = parts.backend(); this.backlog = parts.backlog(); this.drivers = drivers;
+this.last = unknown("it has not been compared yet");
         this.adoption = adoption;
         this.target = context.settings().target();
         this.interval = context.connection().drift().interval();
         this.policy = context.connection().drift().policy();
     }
 
-    /** Compares now, for somebody who asks. Empty while the backend is being changed or not reachable, and if it does not tell. */
-    public synchronized Optional<Drift> ask() throws InterruptedException {
+    /** As {@link #look}, and waits for the result. */
+public synchronized Checked ask() throws InterruptedException {
         long before = begun; // one that is running may have read the backend already
         look();
         long end = System.nanoTime() + PATIENCE.toNanos();
         for (long left = PATIENCE.toMillis(); left > 0 && looks <= before && !ended; left = millisUntil(end)) {
             wait(left);
         }
-        // The comparison is with what the backend accepted last. After a refusal, "no difference" would be untrue.
-        return Optional.ofNullable(known && looks > before ? found : null)
-                .filter(drift -> !drift.edits().isEmpty() || !context.report().hasRefused());
-    }
+        if (looks <= before) { return unknown("it has not answered in time"); }
+// The comparison is with what the backend accepted last. After a refusal, "no difference" would be untrue.
+return last.count() == 0 && context.report().hasRefused() ? unknown("it has refused a change") : last; }
+
+private Checked unknown(String reason) { return Checked.unknown(context.id().name(), reason); }
 
     private static long millisUntil(long end) {
         return TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
     }
 
-    /** Starts a drift check now. */
-    public synchronized void look() {
-        due = true;
-        notifyAll();
-    }
+    /** Starts a comparison that corrects and adopts nothing. */
+public synchronized void look() { isLookDue = true; notifyAll(); }
+
+/** Starts a drift check that applies the policy, as the timer does. */
+public synchronized void check() { isCheckDue = true; notifyAll(); }
 
     /**
      * The backend has confirmed a change, which may have removed drift. A correction by this watch triggers no new check: a backend that
@@ -135,27 +143,6 @@ public final class DriftWatch implements Controller {
         acted = true;
     }
 
-    /** All that the backend has configured. */
-    public DeviceConfiguration read(TargetSnapshot present) {
-        if (hold.isOn() && hold.isNewer(present) && backend.inspection().isEmpty()) {
-            throw new Failure.FailedPrecondition("target " + target
-                            + " is held, and an import would drop what was committed since the restore;"
-                            + " first end the hold with 'trimtab drift " + target + "' and --adopt or --correct")
-                    .asException();
-        }
-        return DeviceConfiguration.of(present, backend, context.connection().drift());
-    }
-
-    /** Tells an adapter which configuration is about to be imported. A device needs no notice. */
-    public void prepareImport(String json) {
-        DeviceConfiguration.prepareImport(json, backend);
-    }
-
-    /** How far an import from an adapter is; empty for a device. */
-    public String importProgress() {
-        return DeviceConfiguration.progress(backend);
-    }
-
     /** An adapter may take now what it has refused, and differ less. */
     public void imported() {
         if (backend.inspection().isPresent()) {
@@ -166,9 +153,7 @@ public final class DriftWatch implements Controller {
     }
 
     /** Gives the backend the configuration again, whatever it has. */
-    public synchronized void correct() {
-        isCorrecting = true;
-        backlog.forget();
+    public synchronized void correct(Principal user) { isCorrecting = true; backlog.correct(user);
         look();
     }
 
@@ -196,17 +181,20 @@ public final class DriftWatch implements Controller {
     @Override
     public void run(Context supervision) throws InterruptedException {
         Duration pause = failed ? retryPause(failures + 1) : first();
-        while (await(pause)) {
+        nextCheck = System.nanoTime() + pause.toNanos();
+while (await(pause)) {
+boolean appliesPolicy = begin();
             int before = failures;
             try {
-                pause = check();
+                pause = hold.isOn() ? compareHeld() : compare(appliesPolicy);
+nextCheck = appliesPolicy ? System.nanoTime() + pause.toNanos() : nextCheck;
                 failed = false;
                 supervision.succeeded();
             } catch (RuntimeException | Error e) {
                 failed = true;
-                known = false;
+                last = unknown(FAILED);
                 failures = before + 1;
-                context.report().unverified(FAILED);
+                context.report().unverified(Cause.OTHER, FAILED);
                 throw e;
             } finally {
                 looked();
@@ -230,103 +218,77 @@ public final class DriftWatch implements Controller {
     }
 
     @SuppressWarnings("WaitNotInLoop") // a time limit is one of the reasons to return
-    private synchronized boolean await(Duration pause) throws InterruptedException {
-        if (!due && !ended) {
-            wait(pause.toMillis());
-        }
-        due = false;
-        begun = looks + 1;
-        return !ended;
-    }
+private synchronized boolean await(Duration pause) throws InterruptedException {
+  if (!isLookDue && !isCheckDue && !ended) { wait(Math.max(0, Math.min(pause.toMillis(), millisUntil(nextCheck))) + 1); }
+  return !ended;
+}
 
-    /** @return when to check again */
-    private Duration check() {
-        known = false;
-        if (hold.isOn()) {
-            return checkHeld();
-        }
-        if (context.report().hasUnverifiableSystem()) {
-            return interval;
-        }
-        List<TargetSnapshot> held = context.held().snapshots();
-        boolean isConfirmed = held.size() == 1 && context.held().confirmed().isPresent();
-        if (backend.session() == 0 || !isConfirmed || !context.report().areSystemsInSync()) {
-            return SOON; // a change is on its way
-        }
-        TargetSnapshot given = held.getFirst();
-        if (context.lateSets().threaten(given.revision())) {
-            return SOON; // what differs may be an earlier Set of ours, which is about to be repaired
-        }
-        long doubts = context.report().doubts();
-        try {
-            List<TargetSnapshot> late = context.lateSets().remembered().stream()
-                    .filter(one -> one.model().equals(given.model()))
-                    .toList();
-            DriftCheck.Found compared = DriftCheck.of(context, given, late, backend, false);
-            forgetRemovedEntries(given);
-            if (!context.held().snapshots().equals(held)) {
-                return SOON;
-            }
-            failures = 0;
-            return compared.isUnderstood() ? settle(compared, doubts) : notUnderstood();
-        } catch (BackendRefusedException e) {
-            context.report().unverified(StateReport.CANNOT_BE_READ + e.getMessage());
-            return interval;
-        } catch (BackendUnavailableException e) {
-            context.report().unverified(StateReport.NOT_COMPARED + e.getMessage());
-            return retryPause(++failures);
-        }
-    }
+/** Whether this comparison applies the policy. A look neither advances nor delays the timer. */
+private synchronized boolean begin() {
+  boolean appliesPolicy = isCheckDue || System.nanoTime() - nextCheck >= 0;
+  isLookDue = false;
+  isCheckDue = false;
+  begun = looks + 1;
+  return appliesPolicy;
+}
 
-    /** Ends the hold of a device that has its configuration. Whatever the drift policy, nothing is corrected or adopted. */
-    private Duration checkHeld() {
-        if (backend.session() == 0) {
-            return interval;
-        }
-        TargetSnapshot now = context.targets().require(target).snapshot();
-        TargetSnapshot given = context.held()
-                .confirmed()
-                .filter(one -> one.model().equals(now.model()))
-                .orElse(now);
-        try {
-            if (context.connection().adapter() != null || SystemsBehind.areToldWith(Observation.modules(backend))) {
-                keepHeld("an adapter cannot compare its systems before it has got the configuration", false);
-                return interval;
-            }
-            DriftCheck.Found compared = DriftCheck.of(context, given, List.of(), backend, true);
-            // A node that was adopted or changed since the restore is settled.
-            int count = show(
-                            compared,
-                            context.report().doubts(),
-                            edit -> Drift.isAsGiven(edit, now)
-                                    || !(hold.isNewer(now)
-                                            || Drift.configured(edit, now).equals(Optional.ofNullable(edit.before()))))
-                    .count();
-            boolean isRead = compared.isUnderstood()
-                    && hold.uses(Stream.concat(compared.edits().stream(), compared.others().stream()));
-            boolean isComparable = isRead && compared.unknown().isEmpty() && !Intact.hidesPassword(context.memory());
-            if (count > 0) {
-                keepHeld("it differs from the configuration", true);
-            } else if (!isComparable) {
-                keepHeld("not all that it has can be compared", false);
-            } else {
-                hold.release();
-                backlog.signal();
-            }
-            return interval;
-        } catch (BackendRefusedException | BackendUnavailableException e) {
-            keepHeld("it cannot be read: " + e.getMessage(), false);
-            return retryPause(++failures);
-        }
+/** Returns when to compare again. */
+private Duration compare(boolean appliesPolicy) {
+  if (context.report().hasUnverifiableSystem()) { return skip("one of its systems cannot be read", interval); }
+  if (backend.session() == 0) { return skip("there is no connection", SOON); }
+  if (!context.report().areSystemsInSync()) { return skip("one of its systems is down, or does not have its changes", SOON); }
+  List<TargetSnapshot> sent = context.sent().snapshots();
+  TargetSnapshot given = context.sent().confirmed().orElse(null);
+  // After a late Set, what differs may be our own value, which is about to be repaired.
+  if (given == null || sent.size() > 1 || context.lateSets().threaten(given.revision())) { return skip(CHANGING, SOON); }
+  long doubts = context.report().doubts();
+  Observed observed = Observed.of(() -> {
+    forgetRemovedEntries(given);
+    return drivers.get().observe(given, false);
+  });
+  if (!context.sent().snapshots().equals(sent) || hold.isOn()) { return skip(CHANGING, SOON); }
+  return switch (observed) {
+    case Observed.Compared compared -> {
+      Drift drift = show(compared, doubts, _ -> true);
+      yield appliesPolicy ? settle(compared, drift) : interval;
     }
-
-    private void keepHeld(String reason, boolean canAdopt) {
-        if (!hold.keep(reason, canAdopt)) {
-            backlog.signal();
-        }
+    case Observed.Unknown(Cause cause, String reason) -> {
+      context.report().unverified(cause, reason);
+      boolean isResent = cause == Cause.NOT_UNDERSTOOD && appliesPolicy && policy == Policy.CORRECT && resend(false);
+      yield skip(reason, isResent ? SOON : pauseAfter(cause));
     }
+  };
+}
 
-    private Duration retryPause(int failed) {
+private Duration skip(String reason, Duration pause) {
+  last = unknown(reason);
+  return pause;
+}
+
+private Duration pauseAfter(Cause failure) { return failure == Cause.NO_ANSWER ? retryPause(++failures) : interval; }
+
+/** Whatever the drift policy, nothing is corrected or adopted. */
+private Duration compareHeld() {
+  if (backend.session() == 0 || !hold.isComparable()) { return skip(hold.isComparable() ? "there is no connection" : "the target is not restored", interval); }
+  TargetSnapshot now = context.targets().require(target).snapshot();
+  TargetSnapshot given = context.sent().confirmed().filter(one -> one.model().equals(now.model())).orElse(now);
+  Duration pause = switch (Observed.of(() -> drivers.get().observe(given, true))) {
+    case Observed.Compared compared -> {
+      // A node that has been changed since the restore is settled, and so is one that has our newest value.
+      Predicate<Edit> counts = edit -> Drift.isAsGiven(edit, now) || !(hold.isNewer(now) || Drift.configured(edit, now).equals(Optional.ofNullable(edit.before())));
+      hold.judge(compared, show(compared, context.report().doubts(), counts).count(), backlog::correct);
+      yield interval;
+    }
+    case Observed.Unknown(Cause cause, String reason) -> {
+      hold.keep(reason, false);
+      yield skip(reason, pauseAfter(cause));
+    }
+  };
+  if (!hold.isOn()) { backlog.signal(); }
+  return pause;
+}
+
+private Duration retryPause(int failed) {
         return new Backoff(SOON, interval).after(failed);
     }
 
@@ -342,16 +304,6 @@ public final class DriftWatch implements Controller {
         }
     }
 
-    private Duration notUnderstood() {
-        context.report()
-                .unverified("the backend reports only nodes that the model does not know: it has lost its"
-                        + " configuration, or reports it in other terms");
-        if (policy == Policy.CORRECT && resend(false)) {
-            return SOON;
-        }
-        return interval;
-    }
-
     /** Sends the whole configuration, at most once in an interval for the same drift. */
     private boolean resend(boolean isNew) {
         Instant now = context.clock().instant();
@@ -360,14 +312,14 @@ public final class DriftWatch implements Controller {
         }
         corrected = now;
         act();
-        backlog.forget();
+        backlog.correct();
         return true;
     }
 
     /** Publishes the result of a comparison, with the differences that count. */
-    private Drift show(DriftCheck.Found compared, long doubts, Predicate<Edit> counts) {
+    private Drift show(Observed.Compared compared, long doubts, Predicate<Edit> counts) {
         List<Edit> edits = compared.edits().stream()
-                .filter(counts.and(edit -> !context.isEnvironment(edit)))
+                .filter(counts)
                 .toList();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
         var drift = new Drift(
@@ -380,18 +332,19 @@ public final class DriftWatch implements Controller {
                 compared.unknown().stream().limit(Drift.EDITS_MAX).toList(),
                 compared.orders(),
                 compared.hasLostMost());
-        found = drift;
-        known = true;
+        failures = 0;
+last = new Checked(context.id().name(), Optional.of(drift), "");
+settled = drift.count() == 0 ? null : settled;
         if (!compared.unknown().isEmpty()) {
-            context.report().unverified(StateReport.notShown(compared.unknown()));
+            context.report().unverified(Cause.NOT_SHOWN, StateReport.notShown(compared.unknown()));
         }
         context.report().drift(drift.count(), compared.additions().size(), doubts);
         return drift;
     }
 
-    private Duration settle(DriftCheck.Found compared, long doubts) {
-        Drift before = found;
-        Drift drift = show(compared, doubts, _ -> true);
+    private Duration settle(Observed.Compared compared, Drift drift) {
+Drift before = settled;
+settled = drift;
         boolean isNew = before == null
                 || !wanted(before.edits()).containsAll(wanted(drift.edits()))
                 || !wanted(before.unfit()).containsAll(wanted(drift.unfit()));
@@ -405,9 +358,9 @@ public final class DriftWatch implements Controller {
         switch (policy) {
             case CORRECT -> {
                 // A value that comes back after each delete may be the device's own.
-                boolean isOnlyKept = compared.unfit().isEmpty()
-                        && drift.edits().stream().map(Edit::path).allMatch(compared.kept()::contains);
-                if ((isNew || !isOnlyKept) && resend(isNew)) {
+                List<Edit> correctable = compared.correctable(false);
+boolean isOnlyKept = correctable.stream().map(Edit::path).allMatch(compared.kept()::contains);
+if (!correctable.isEmpty() && (isNew || !isOnlyKept) && resend(isNew)) {
                     return SOON;
                 }
             }
@@ -419,8 +372,8 @@ public final class DriftWatch implements Controller {
                     context.report()
                             .problem(
                                     "the backend has lost most of its configuration; that is only taken over on request");
-                } else {
-                    adopt(drift, compared.kept());
+                } else if (drift.edits().isEmpty()) { context.report().problem(Drift.NOT_ADOPTABLE);
+} else { adopt(drift, Sets.union(compared.kept(), compared.returned()));
                 }
             }
             case REPORT -> {
@@ -448,7 +401,7 @@ public final class DriftWatch implements Controller {
                             .toList());
             if (!operations.isEmpty()) {
                 act();
-                adoption.commit(target, now.revision(), operations);
+                adoption.commit(context.id(), now.revision(), operations);
             }
         } catch (FailureException e) {
             if (!(e.failure() instanceof Failure.Conflict)) { // somebody was faster: it is looked at again

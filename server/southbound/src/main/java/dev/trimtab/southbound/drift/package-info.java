@@ -1,4 +1,4 @@
-/** Compares what a backend has with what it was given. */
+/** Runs the drift checks, and applies the drift policy. */
 @NullMarked
 package dev.trimtab.southbound.drift;
 

@@ -1,101 +1,144 @@
 package dev.trimtab.southbound.hold;
 
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.engine.failure.Failure;
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.core.log.Table;
-import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.reconcile.BackendContext;
-import dev.trimtab.southbound.reconcile.Backlog;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One backend that gets nothing after a restore, until it is found to have its configuration or somebody corrects it. Thread-safe. */
+/** Decides whether one backend may get changes. A hold ends when a comparison finds no harm, or when somebody corrects the backend. Thread-safe. */
 public final class Hold {
     private static final int VALUES_MAX = 20_000;
 
+    /** The stored location of a device that must be compared wherever it is. */
+    private static final String NOWHERE = "";
+
     private final Table<Holds.Entry> table;
+
+    /** Where each backend was when it was last trusted. */
+    private final Table<String> locations;
+
     private final String id;
     private final TargetId target;
+    private final String location;
     private final StateReport report;
-    /** Covers the connect and the first comparison. */
-    private final Pacer.Turn turn;
-
     private final long restoredAt;
+    private volatile @Nullable Reason reason;
 
-    Hold(Table<Holds.Entry> table, String id, TargetId target, StateReport report, Pacer.Turn turn, long restoredAt) {
+    private enum Reason {
+        UNRESTORED(Cause.UNRESTORED, "the recovery"),
+        RESTORE(Cause.RESTORE, "the restore"),
+        NEW_ADDRESS(Cause.NEW_ADDRESS, "its new address"),
+        UNDONE_IMPORT(Cause.UNDONE_IMPORT, "the undo of its import");
+
+        private final Cause cause;
+        private final String event;
+
+        Reason(Cause cause, String event) { this.cause = cause; this.event = event; }
+    }
+
+    Hold(ConfigStore store, Table<Holds.Entry> table, BackendId backend, ConnectionSettings connection, StateReport report) {
         this.table = table;
-        this.id = id;
-        this.target = target;
+        this.locations = new Table<>(store, BackendRecords.LOCATIONS, Codec.TEXT);
+        this.id = Holds.id(backend);
+        this.target = backend.target();
+        this.location = connection.location();
         this.report = report;
-        this.turn = turn;
-        this.restoredAt = restoredAt;
-    }
-
-    public boolean isOn() {
-        return table.get(id)
-                .filter(entry -> entry.state() != Holds.State.RELEASED)
-                .isPresent();
-    }
-
-    /** Whether a configuration was committed after the restore. */
-    public boolean isNewer(TargetSnapshot configuration) {
-        return configuration.transaction() >= restoredAt;
+        this.restoredAt = store.jumps().newest();
     }
 
     /**
-     * Takes the place of the reconciler while the hold lasts.
+     * Reads the records, before the backend is connected.
      *
-     * @param compare starts a comparison, after each change and in each new session
-     * @return false if the controller has ended; the backend is closed then
+     * @param hasGotChanges whether anything was sent to it at an earlier address
      */
-    public boolean awaitRelease(BackendContext context, Backend backend, Backlog backlog, Runnable compare) {
-        long session = 0;
-        try {
-            while (isOn()) {
-                context.targets()
-                        .findLoaded(target)
-                        .ifPresent(view -> report.intended(view.snapshot().revision()));
-                long present = backend.session();
-                if (present == 0) {
-                    report.disconnected(backend.problem());
-                    if (!backend.problem().isEmpty()) {
-                        turn.end();
-                    }
-                } else if (present != session) {
-                    report.connected();
-                    report.pending();
-                    report.problem("it is compared after the restore before it gets anything");
-                }
-                session = present;
-                compare.run();
-                if (!backlog.await(0)) {
-                    backend.close();
-                    return false;
-                }
-            }
-        } catch (InterruptedException _) {
-            backend.close();
-            return false;
+    public synchronized void begin(boolean isRestored, boolean hasGotChanges) {
+        String trusted = locations.get(id).filter(_ -> hasGotChanges).orElse(location);
+        locations.put(id, trusted);
+        if (!isRestored) {
+            reason = Reason.UNRESTORED;
+        } else if (table.get(id).filter(entry -> entry.state() != Holds.State.RELEASED).isPresent()) {
+            reason = Reason.RESTORE;
+        } else if (!trusted.equals(location)) {
+            reason = trusted.equals(NOWHERE) ? Reason.UNDONE_IMPORT : Reason.NEW_ADDRESS;
         }
-        backlog.signal();
-        return true;
     }
 
-    /** Says why the hold goes on. Returns false if somebody has corrected the backend, which ends the hold. */
-    public synchronized boolean keep(String reason, boolean canAdopt) {
-        if (has(Holds.State.CORRECTED)) {
+    public synchronized void afterUndoneImport() {
+        locations.put(id, NOWHERE);
+        reason = Reason.UNDONE_IMPORT;
+    }
+
+    public boolean isOn() { return reason != null; }
+
+    /** A target that is not restored is empty by accident, so no comparison says anything. */
+    public boolean isComparable() { return reason != Reason.UNRESTORED; }
+
+    /** Says why nothing is sent, until a comparison says more. */
+    public void announce(boolean isConnected) {
+        Reason now = reason;
+        if (now == Reason.UNRESTORED) {
+            report.problem(now.cause, "the target is not restored, so nothing is sent until 'trimtab git release " + target + "'; 'trimtab git' says why");
+        } else if (now != null && isConnected) {
+            report.problem(now.cause, "it is compared after " + now.event + " before it gets anything");
+        }
+    }
+
+    /** Whether a configuration was committed after the restore that holds the backend. */
+    public boolean isNewer(TargetSnapshot configuration) { return reason == Reason.RESTORE && configuration.transaction() >= restoredAt; }
+
+    public void requireImportable(TargetSnapshot present) {
+        if (isNewer(present)) {
+            throw new Failure.FailedPrecondition("target " + target + " is held, and an import would drop what was committed since the restore;"
+                + " first end the hold with 'trimtab drift " + target + "' and --adopt or --correct").asException();
+        }
+    }
+
+    /** Ends the hold of a backend whose systems are the same at any address. */
+    public synchronized void trustAddress() {
+        if (reason == Reason.NEW_ADDRESS) { release(); }
+    }
+
+    /**
+     * Ends the hold, or says why it goes on. The caller wakes the reconciler.
+     *
+     * @param differences how many of those that were found still count
+     * @param fill requests the whole configuration, for an empty replacement
+     */
+    public synchronized void judge(Observed.Compared found, int differences, Runnable fill) {
+        boolean isVerified = reason != Reason.RESTORE || ( uses(Stream.concat(found.differences(), found.others().stream())) && found.isConclusive());
+        if (reason == Reason.NEW_ADDRESS && differences > 0 && found.others().isEmpty() && found.differences().allMatch(edit -> edit.before() == null)) {
+            fill.run();
+            release();
+        } else if (differences > 0) {
+            keep("it differs from the configuration", !found.edits().isEmpty());
+        } else if (!isVerified) {
+            keep("not all that it has can be compared", false);
+        } else {
             release();
         }
-        if (isOn()) {
-            turn.end();
-            report.held("held since the restore, because " + reason + ". It gets nothing until you "
-                    + (canAdopt ? "adopt what it has, or " : "") + "run 'trimtab drift " + target + " --correct'");
-            return true;
+    }
+
+    /** Says why the hold goes on, unless somebody has corrected the backend. */
+    public synchronized void keep(String why, boolean canAdopt) {
+        Reason now = reason;
+        if (has(Holds.State.CORRECTED)) {
+            release();
+        } else if (now != null) {
+            report.held(now.cause, "held since " + now.event + ", because " + why + ". It gets nothing until you " + (now == Reason.NEW_ADDRESS ? "set the address back, or " : "")
+               + (canAdopt ? "adopt what it has, or " : "") + "run 'trimtab drift " + target + " --correct'");
         }
-        return false;
     }
 
     /**
@@ -104,7 +147,7 @@ public final class Hold {
      * @param edits what would lead the backend to its configuration, with all that others have configured
      * @return whether they are stored
      */
-    public synchronized boolean uses(Stream<Edit> edits) {
+    private boolean uses(Stream<Edit> edits) {
         Stream<String> earlier = table.get(id).stream().flatMap(entry -> entry.values().stream());
         List<String> values = Stream.concat(
                         earlier,
@@ -130,6 +173,7 @@ public final class Hold {
     public synchronized void correct(boolean freesValues) {
         if (freesValues) {
             table.remove(id);
+release();
         } else if (has(Holds.State.UNREAD)) {
             table.update(id, entry -> entry.map(one -> new Holds.Entry(Holds.State.CORRECTED, one.values())));
         } else if (!has(Holds.State.CORRECTED)) {
@@ -137,12 +181,13 @@ public final class Hold {
         }
     }
 
-    /** Ends the hold. The caller wakes the reconciler. */
-    public synchronized void release() {
+    private void release() {
+locations.put(id, location);
         table.update(
                 id,
                 entry -> entry.filter(one -> !one.values().isEmpty())
                         .map(one -> new Holds.Entry(Holds.State.RELEASED, one.values())));
+reason = reason == Reason.UNRESTORED ? reason : null;
     }
 
     private boolean has(Holds.State state) {

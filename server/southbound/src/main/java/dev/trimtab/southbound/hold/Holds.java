@@ -1,5 +1,8 @@
 package dev.trimtab.southbound.hold;
 
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.core.target.ConnectionSettings;
+import java.util.function.Function;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.candidate.UsedValues;
@@ -7,7 +10,6 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Table;
-import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.state.StateReport;
@@ -17,7 +19,7 @@ import java.util.Set;
 
 /** The stored holds of all backends, and the values that those used at the restore. Thread-safe; calls block. */
 public final class Holds implements UsedValues {
-    static final String PREFIX = "holds/";
+    
     private static final int CHANGES_AT_ONCE = 1000;
 
     private static final Codec<Entry> CODEC =
@@ -27,6 +29,7 @@ public final class Holds implements UsedValues {
             });
 
     private final ConfigStore store;
+private final Function<TargetId, Set<String>> backends;
     private final Table<Entry> table;
 
     /** The names are stored. */
@@ -42,9 +45,10 @@ public final class Holds implements UsedValues {
 
     record Entry(State state, List<String> values) {}
 
-    public Holds(ConfigStore store) {
+    public Holds(ConfigStore store, Function<TargetId, Set<String>> backends) {
+this.backends = backends;
         this.store = store;
-        this.table = new Table<>(store, PREFIX, CODEC);
+        this.table = new Table<>(store, BackendRecords.HOLDS, CODEC);
     }
 
     /** Holds these backends, before their reconcilers start. The values from an earlier restore stay. */
@@ -63,17 +67,9 @@ public final class Holds implements UsedValues {
     }
 
     /** The hold of one backend, which may be over or never have begun. */
-    public Hold of(BackendId backend, StateReport report, Pacer.Turn turn) {
-        return new Hold(
-                table,
-                id(backend),
-                backend.target(),
-                report,
-                turn,
-                store.jumps().newest());
-    }
+    public Hold of(BackendId backend, ConnectionSettings connection, StateReport report) { return new Hold(store, table, backend, connection, report); }
 
-    private static String id(BackendId backend) {
+    static String id(BackendId backend) {
         return backend.target() + "#" + backend.name();
     }
 
@@ -81,7 +77,9 @@ public final class Holds implements UsedValues {
     public Set<String> at(Set<TargetId> targets) {
         Set<String> used = new HashSet<>();
         for (Table.Row<Entry> row : table.rows()) {
-            if (targets.contains(new TargetId(row.id().substring(0, row.id().indexOf('#'))))) {
+            int mark = row.id().indexOf('#');
+var target = new TargetId(row.id().substring(0, mark));
+if (targets.contains(target) && backends.apply(target).contains(row.id().substring(mark + 1))) {
                 Entry entry = row.value();
                 if (entry.state() == State.UNREAD) {
                     throw new Failure.FailedPrecondition(

@@ -1,10 +1,11 @@
 package dev.trimtab.southbound.hold;
 
+import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.core.log.RecordQuota;
 
 /** The store's room for the {@link Holds}. */
 public final class HoldsQuota extends RecordQuota {
     public HoldsQuota() {
-        super(Holds.PREFIX, "records of backends that were held after a restore", 64);
+        super(BackendRecords.HOLDS, "records of backends that were held after a restore", 64);
     }
 }

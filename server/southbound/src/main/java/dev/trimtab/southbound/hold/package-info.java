@@ -1,4 +1,4 @@
-/** After a restore, keeps the server from taking backends back to the time of the backup. Source: ADR 122. */
+/** Keeps changes from a backend that may be another one, or newer than our data. Source: ADR 130. */
 @NullMarked
 package dev.trimtab.southbound.hold;
 

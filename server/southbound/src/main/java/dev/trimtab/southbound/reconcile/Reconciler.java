@@ -1,112 +1,96 @@
 package dev.trimtab.southbound.reconcile;
 
-import dev.trimtab.connections.Backoff;
-import dev.trimtab.core.feed.TargetView;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.backend.RollbackTimer;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.reconcile.ChangePlanner.Plan;
-import dev.trimtab.southbound.state.StateReport;
-import java.time.Duration;
-import java.time.Instant;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.connections.Backoff;
 import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.driver.Driver;
+import dev.trimtab.southbound.driver.Drivers;
+import java.time.Duration;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.hold.Hold;
+import java.time.Instant;
+import dev.trimtab.southbound.plan.Known;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.southbound.observe.Observed;
+import java.util.Optional;
+import dev.trimtab.southbound.driver.Outcome;
+import dev.trimtab.core.runtime.Pacer;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.plan.Restoration;
+import dev.trimtab.southbound.records.Results;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.state.StateReport;
+import java.util.stream.Stream;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.southbound.apply.TimedCommit;
+import dev.trimtab.southbound.observe.Observed.Unknown;
 
 /**
  * Drives one backend to the intended configuration.
  *
- * <p>Level-triggered: each round reads the intended and the applied configuration and sends the difference, and may be repeated. In a new
- * session the backend gets the whole configuration as one atomic change, unless the {@link Resync} finds it there; where drift is not
- * corrected, it is "not verified" until the next drift check. On a shared backend, a change touches only what the server has set.
+ * <p>Level-triggered: each round has the {@link Driver} plan and apply the difference, and may be repeated. In a new session the backend
+ * gets the whole configuration, unless a comparison finds it there; where drift is not corrected, it is "not verified" until the next
+ * drift check.
  */
-public final class Reconciler implements Runnable {
+public final class Reconciler {
     private static final Logger log = LoggerFactory.getLogger(Reconciler.class);
     private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
     private static final Duration CONFIRMATION_POLL = Duration.ofMillis(200);
-    private static final String UNCONFIRMED =
-            "the change has destructive effects, so this backend gets it when its commit is confirmed";
-
-    private static final String OVERDUE = "the commit was not confirmed in time; the device waits for its undo";
+    private static final Unknown UNANSWERED = new Unknown(Cause.UNCOMPARED, "a Set got no answer, and the backend has not been compared since");
+    private static final Unknown RECONNECTED = new Unknown(Cause.UNCOMPARED, "the backend has not been compared since it was connected");
+    private static final Unknown NOTHING_SENT = new Unknown(Cause.UNCOMPARED, "there was nothing to send, and the backend has not been compared yet");
 
     private final BackendContext context;
     private final Backend backend;
     private final Backlog backlog;
-    private final SetAside setAside;
-    private final Resync resync;
-    private final Runnable onApplied;
-    private final Runnable checkDrift;
     private final StateReport report;
-    private final BackendState state = new BackendState();
-    private final ChangePlanner planner;
-    private final ChangeSender sender;
-    private final ResultRecorder recorder;
-    private final AdapterSession adapter;
-    private final AdapterResults adapterResults;
-    private final Deliveries deliveries;
-    private final TransactionSequence sequence;
-    private final ConfirmationGate gate;
+    private final Drivers drivers;
+    private final DriftWatch drift;
+    private final Hold hold;
 
-    /** Null unless the device waits for a confirmation. */
-    private @Nullable TimedCommit timed;
+    /** Covers the connect and the first comparison of a session. */
+    private final Pacer.Turn turn;
+
+    private final Consumer<Outcome.Confirmed> onConfirmed;
+
+    private Known known = Known.NOTHING;
+
+    /** Why a drift check is needed after the next confirmation; null if none is. */
+    private @Nullable Unknown doubt;
 
     private long session;
-    /** Whether the session has yet to begin with a {@link Resync}. */
     private boolean isNewSession;
-
     private int failures;
 
-    /**
-     * @param onApplied called after each change that the backend has confirmed
-     * @param checkDrift starts a drift check
-     */
-    public Reconciler(
-            BackendContext context,
-            Backend backend,
-            Backlog backlog,
-            SetAside setAside,
-            Resync resync,
-            Runnable onApplied,
-            Runnable checkDrift) {
-        this.context = context;
-        this.backend = backend;
-        this.backlog = backlog;
-        this.setAside = setAside;
-        this.resync = resync;
-        this.onApplied = onApplied;
-        this.checkDrift = checkDrift;
+    public Reconciler(Drivers.Parts parts, Drivers drivers, DriftWatch drift, Hold hold, Pacer.Turn turn, Consumer<Outcome.Confirmed> onConfirmed) {
+        this.context = parts.context();
+        this.backend = parts.backend();
+        this.backlog = parts.backlog();
         this.report = context.report();
-        this.planner = new ChangePlanner(context, backend, resync.term(), state);
-        this.sender = new ChangeSender(context, backend, planner, state);
-        this.sequence = new TransactionSequence(context, backend, backlog);
-        this.gate = new ConfirmationGate(context, backend);
-        this.adapterResults = new AdapterResults(context);
-        this.deliveries = new Deliveries(context, backend);
-        this.recorder = new ResultRecorder(context, backend, backlog, setAside, adapterResults, deliveries);
-        this.adapter = new AdapterSession(context, backend, adapterResults);
+        this.drivers = drivers;
+        this.drift = drift;
+        this.hold = hold;
+        this.turn = turn;
+        this.onConfirmed = onConfirmed;
     }
 
-    @Override
     public void run() {
-        try (backend;
-                deliveries) {
-
+        try {
             long wait = 0;
-            while (backlog.await(wait)) {
-                wait = patientRound();
-            }
+            while (backlog.await(wait)) { wait = patientRound(); }
         } catch (InterruptedException e) {
             log.atDebug().addKeyValue("target", context.id()).log("reconciler is told to stop");
         }
@@ -116,359 +100,191 @@ public final class Reconciler implements Runnable {
     private long patientRound() throws InterruptedException {
         try {
             return round();
+        } catch (BackendUnavailableException e) {
+            return unavailable(e);
         } catch (FailureException e) {
-            if (!(e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.OutcomeUnknown)) {
-                throw e;
-            }
+            if (!(e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.OutcomeUnknown)) { throw e; }
             report.problem(Results.NO_STORE);
             return RETRIES.after(++failures).toMillis();
         } finally {
-            if (session != 0 || !backend.problem().isEmpty()) {
-                resync.turn().end();
-            }
+            if (session != 0 || !backend.problem().isEmpty()) { turn.end(); }
         }
     }
 
     /** Sends at most one change. Returns the milliseconds to wait for a signal; 0 for no limit. */
-    private long round() throws InterruptedException {
+    private long round() throws BackendUnavailableException, InterruptedException {
         Optional<TargetView> view = context.targets().find(context.id().target());
         if (view.isEmpty() || !view.get().model().id().equals(context.settings().model())) {
             return 0; // a migration is under way; a new reconciler or another signal follows
         }
         TargetSnapshot intended = view.get().snapshot();
         report.intended(intended.revision());
-        long present = backend.session();
-        if ((present == 0 || present != session) && backend.hasSessionRollback()) {
-            TimedCommit.noteLostSession(context);
-        }
-        if (present == 0) {
-            session = 0;
-            report.disconnected(backend.problem());
-            return 0;
-        }
-        if (present != session) {
-            session = present;
-            if (timed != null) {
-                timed.cancel(); // it may have gone out in the new session already
-                timed = null;
-            }
-            state.applied = null;
-            isNewSession = true;
-            setAside.retry(false);
-            adapterResults.lostTrack();
-            report.connected();
-            report.pending();
-        }
+        if (!followSession()) { return 0; }
+        Driver driver = drivers.get();
+        if (!driver.isKnownByAddress()) { hold.trustAddress(); }
+if (hold.isOn()) { isNewSession = true;
+drift.ask(); // the comparison decides whether the hold ends
+return 0; }
         if (isNewSession) {
-            beginSession();
+            beginSession(driver);
             return round(); // that took time
         }
         Instant now = context.clock().instant();
-        if (setAside.nextRetry().filter(now::isAfter).isPresent()) {
-            setAside.retry(false);
-        }
-        long wait = reconcile(intended, now);
-        if (wait == 0 && gate.isDeferring()) {
-            wait = CONFIRMATION_POLL.toMillis();
-        }
-        long untilDue = Stream.concat(context.lateSets().nextDue(now).stream(), setAside.nextRetry().stream())
-                .min(Comparator.naturalOrder())
-                .map(due -> Math.max(0, Duration.between(now, due).toMillis()) + 1)
-                .orElse(0L);
+        long wait = reconcile(driver, intended, now);
+        long untilDue = Stream.concat(context.lateSets().nextDue(now).stream(), driver.nextDue(now).stream()).min(Comparator.naturalOrder())
+            .map(due -> Math.max(0, Duration.between(now, due).toMillis()) + 1).orElse(0L);
         return wait == 0 || untilDue == 0 ? Math.max(wait, untilDue) : Math.min(wait, untilDue);
     }
 
-    private long reconcile(TargetSnapshot intended, Instant now) throws InterruptedException {
-        if (timed != null) {
-            return follow(timed);
-        }
-
-        Backlog.Waiting waiting = backlog.waiting();
-        if (waiting.whole()) {
-            setAside.retry(true);
-        }
-        TargetSnapshot from = state.applied;
-        if (from == null
-                || state.isBehindBacklog
-                || waiting.whole()
-                || waiting.incomplete()
-                || !from.model().equals(intended.model())
-                || !context.lateSets().due(now).isEmpty()) {
-            return send(from == null ? context.held().next(intended) : intended, waiting, false, now);
-        }
-        // Only up to the backlog: the trees may be ahead of it, and the paths of those changes are not known yet.
-        TargetSnapshot to = waiting.newest();
-        if (to == null || to.revision().compareTo(from.revision()) <= 0) {
-            if (setAside.hasWork() || state.ofParts != null) {
-                return send(from, waiting, false, now);
-            }
-            backlog.confirmed(from.revision());
-            return gate.owesConfirmation() ? send(from, waiting, true, now) : 0;
-        }
-        return send(to, waiting, true, now);
-    }
-
-    private void beginSession() throws InterruptedException {
-        state.applied = resync.begin().orElse(null);
-        state.isBehindBacklog = true;
-        isNewSession = false;
-        if (state.applied != null) {
-            state.unverified = report.differs() ? BackendState.UNCOMPARED : "";
-        } else if (!context.correctsDrift()) {
-            state.unverified = "the backend has not been compared since it was connected";
-        }
-    }
-
-    private long follow(TimedCommit commit) throws InterruptedException {
-        try {
-            var outcome = commit.follow();
-            timed = null;
-            switch (outcome) {
-                case WAITING -> timed = commit;
-                case KEPT ->
-                    confirmed(
-                            commit.sent().configuration(),
-                            commit.sent().steps(),
-                            commit.sent().plan());
-                case UNDONE -> {
-                    state.applied = null;
-                    report.pending();
-                    backlog.signal();
-                }
-            }
-            return CONFIRMATION_POLL.toMillis();
-        } catch (BackendUnavailableException e) {
-            timed = null;
-            return unavailable(e);
-        }
-    }
-
-    private long sendTimed(TimedCommit commit)
-            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
-        TargetSnapshot intended = commit.sent().configuration();
-        if (!context.held().sending(intended)) {
-            return 0;
-        }
-        sender.send(
-                intended,
-                commit.sent().plan(),
-                commit.sent().plan().change(),
-                commit.sent().steps(),
-                commit);
-        timed = commit;
-        recorder.provisional(intended, Objects.requireNonNullElse(state.evidence, Evidence.NONE));
-        if (!state.unverified.isEmpty()) {
-            report.unverified(state.unverified);
-        }
-        report.applied(intended.revision(), context.lateSets().threaten(intended.revision()));
-        return CONFIRMATION_POLL.toMillis();
-    }
-
-    /** Whether the device has all but what is set aside, and only that is tried again. */
-    private boolean isRetry(TargetSnapshot next, Backlog.Waiting waiting) {
-        TargetSnapshot applied = state.applied;
-        return setAside.hasWork()
-                && state.ofParts == null
-                && !waiting.whole()
-                && applied != null
-                && applied.revision().equals(next.revision());
-    }
-
-    /** @param followsSteps whether the waiting steps name every path at which the backend differs */
-    private long send(TargetSnapshot newest, Backlog.Waiting all, boolean followsSteps, Instant now)
-            throws InterruptedException {
-        if (!isRetry(newest, all)) {
+    /** False while there is none. */
+    private boolean followSession() throws InterruptedException {
+        long present = backend.session();
+        if (present != 0 && present == session) { return true; }
+        if (backend.hasSessionRollback()) { TimedCommit.noteLostSession(context); }
+        session = present;
+        isNewSession = true;
+        if (present == 0) {
+            report.disconnected(backend.problem());
+        } else {
+            report.connected();
             report.pending();
         }
-        state.evidence = null;
-        state.isSendingToDevice = false;
-        try {
-            adapter.beforeSet();
-        } catch (BackendUnavailableException e) {
-            return unavailable(e);
+        hold.announce(present != 0);
+        return present != 0;
+    }
+
+    private void beginSession(Driver driver) throws InterruptedException {
+        turn.await(context.hasChangesWaiting());
+        if (driver.begin().orElse(null) instanceof Observed.Compared found && found.isConclusive() && found.correctable(false).isEmpty()) {
+            known = known.found(context.sent().confirmed().orElse(null));
+            doubt = report.differs() || !found.returned().isEmpty() ? Unknown.UNCOMPARED : null;
+        } else {
+            known = known.found(null);
+            doubt = context.correctsDrift() && context.records().deletions().paths().isEmpty() ? doubt : RECONNECTED;
         }
-        TargetSnapshot intended = sequence.next(newest);
-        Backlog.Waiting waiting = intended.revision().equals(newest.revision()) ? all : all.upTo(intended);
-        Plan plan;
-        try {
-            BackendChange.Marks marks = gate.marks(intended).orElse(null);
-            if (marks != null && gate.blocks(intended, marks)) {
-                report.problem(UNCONFIRMED);
-                sequence.mergeWithNext(intended);
-                return CONFIRMATION_POLL.toMillis();
-            }
-            RollbackTimer timer = backend.rollbackTimer().orElse(null);
-            recorder.hasTimer(timer != null);
-            Instant deadline = timer == null
-                    ? null
-                    : TimedCommit.deadline(context, intended).orElse(null);
-            if (deadline != null && !deadline.isAfter(now)) {
-                report.problem(OVERDUE);
-                return CONFIRMATION_POLL.toMillis();
-            }
-            if (deadline != null) {
-                setAside.giveUp(); // the device undoes one commit, so the change cannot be sent in parts
-            }
-            boolean comparesAll = !followsSteps || setAside.isActive();
-            intended = setAside.next(intended, state.applied != null && !waiting.whole());
-            if (timer != null) {
-                TimedCommit.findRollbacks(context, backend, intended);
-            }
-            plan = comparesAll ? planner.catchingUp(intended, waiting, now) : planner.following(intended, waiting);
-            if (timer != null && deadline != null && !plan.change().isEmpty()) {
-                return sendTimed(new TimedCommit(
-                        context, timer, new TimedCommit.Sent(intended, waiting.steps(), plan), deadline));
-            }
-            if (!plan.change().isEmpty() || keepsPartOfRefused() || gate.isDeferring()) {
-                if (!sender.prepare(intended, plan.change())) {
-                    return 0;
-                }
-                BackendChange change = sequence.attributed(plan.change(), intended);
-                sender.send(intended, plan, marks == null ? change : change.with(marks), waiting.steps(), null);
-                if (marks != null) {
-                    gate.accepted(intended, marks);
-                }
-            } else if (state.applied == null && state.unverified.isEmpty()) {
-                state.unverified = "there was nothing to send, and the backend has not been compared yet";
-            }
-            adapter.afterSet();
-        } catch (BackendRefusedException e) {
-            return refusedOrSetAside(intended, waiting, e);
-        } catch (BackendUnavailableException e) {
-            noteUnanswered(intended, waiting, e);
-            return unavailable(e);
+        isNewSession = false;
+    }
+
+    private long reconcile(Driver driver, TargetSnapshot intended, Instant now) throws BackendUnavailableException, InterruptedException {
+        Optional<Outcome> resumed = driver.resume();
+        if (resumed.isPresent()) { return after(resumed.get()); }
+        Backlog.Waiting waiting = backlog.waiting();
+        TargetSnapshot from = known.applied();
+        if (from == null || known.isBehindBacklog() || waiting.whole() || waiting.incomplete() || !from.model().equals(intended.model()) || !context.lateSets().due(now).isEmpty()) {
+            return deliver(driver, new Goal(from == null ? context.sent().next(intended) : intended, waiting, false, known, now));
         }
-        if (!context.lateSets().due(now).isEmpty()) {
-            context.lateSets().repaired(now);
-            state.unverified = BackendState.UNANSWERED;
+        // Only up to the backlog: the trees may be ahead of it, and the paths of those changes are not known yet.
+        TargetSnapshot newest = waiting.newest();
+        TargetSnapshot to = newest == null || newest.revision().compareTo(from.revision()) <= 0 ? from : newest;
+        if (driver.hasWork(now) || !to.revision().equals(from.revision())) {
+            return deliver(driver, new Goal(to, waiting, true, known, now));
         }
-        confirmed(intended, waiting.steps(), plan);
+        backlog.confirmed(from.revision());
         return 0;
     }
 
-    private void confirmed(TargetSnapshot intended, List<Backlog.Step> steps, Plan plan) throws InterruptedException {
-        boolean isRepeated = state.ofParts == null
-                && context.held()
-                        .confirmed()
-                        .filter(last -> last.revision().equals(intended.revision()))
-                        .isPresent();
-        state.confirmed(intended);
-        context.held().confirmed(intended);
+    private long deliver(Driver driver, Goal whole) throws BackendUnavailableException, InterruptedException {
+        Goal goal = whole;
+        Plan plan = null;
+        try {
+            goal = driver.next(whole);
+            Optional<Outcome.Waiting> obstacle = driver.obstacle(goal);
+            if (obstacle.isPresent()) { return after(obstacle.get()); }
+            plan = driver.plan(goal);
+            return after(driver.apply(goal, plan));
+        } catch (BackendRefusedException e) {
+            known = e.isPartial() ? known.found(null) : known;
+            boolean stands = driver.refused(goal, plan, e);
+            context.sent().refused();
+            return stands ? refused(goal, e) : again();
+        }
+    }
+
+    private long after(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Confirmed confirmed -> confirmed(confirmed);
+            case Outcome.Waiting(String reason) -> {
+                if (!reason.isEmpty()) { report.problem(reason); }
+                yield CONFIRMATION_POLL.toMillis();
+            }
+            case Outcome.RolledBack() -> {
+                known = known.found(null);
+                report.pending();
+                yield again();
+            }
+            case Outcome.Ended() -> 0;
+        };
+    }
+
+    private long again() {
+        backlog.signal();
+        return 0;
+    }
+
+    private long confirmed(Outcome.Confirmed outcome) {
+        Goal goal = outcome.goal();
+        Plan plan = outcome.plan();
+        Revision revision = goal.to().revision();
+        doubt = outcome.doubt() == null ? doubt : outcome.doubt();
+        if (!context.lateSets().due(goal.now()).isEmpty()) {
+            context.lateSets().repaired(goal.now());
+            doubt = UNANSWERED;
+        } else if (doubt == null && known.applied() == null && plan.change().isEmpty()) {
+            doubt = NOTHING_SENT;
+        }
+        known = Known.confirmed(goal.to());
         failures = 0;
-        Evidence evidence =
-                Objects.requireNonNullElse(state.evidence, new Evidence(List.of(), List.of(), plan.leftBehind()));
-        report.leftBehind(
-                evidence.leftBehind(),
-                report.leftBehind().keySet().stream()
-                        .filter(entry -> !Nodes.at(intended, entry).isEmpty())
-                        .toList());
-        recorder.taken(setAside.confirmed(intended), evidence);
-        evidence = state.ofParts == null ? evidence : state.ofParts.and(evidence);
-        state.ofParts = setAside.isSearching() ? evidence : null;
-        if (state.ofParts != null) {
-            recorder.arrived(intended, setAside.settled(intended, steps), evidence);
+        onConfirmed.accept(outcome);
+        if (!outcome.isComplete()) {
             backlog.resent();
-            backlog.signal();
-            return;
+            return again();
         }
-        if (!state.unverified.isEmpty()) {
-            report.unverified(state.unverified);
-            state.unverified = "";
-            checkDrift.run();
-        }
-        if (isRepeated && state.evidence != null) {
-            recorder.resent(intended, evidence);
-        } else {
-            recorder.confirmed(intended, steps, plan, evidence, isRepeated);
-        }
-        backlog.confirmed(intended.revision());
-        report.applied(intended.revision(), context.lateSets().threaten(intended.revision()));
-        onApplied.run();
-        backlog.signal(); // something may have been committed meanwhile
+        verify(plan.restoration());
+        backlog.confirmed(revision);
+        report.applied(revision, context.lateSets().threaten(revision));
+        drift.applied();
+        return again(); // something may have been committed meanwhile
     }
 
-    /**
-     * When one system behind an adapter refuses a change, the others keep their part of it. An undo then leaves no difference
-     * to the last confirmed configuration, so the adapter gets an empty change.
-     */
-    private boolean keepsPartOfRefused() throws BackendUnavailableException {
-        return state.hasRefused && planner.isAdapter();
-    }
-
-    /** The refusal of a confirmed commit stands as a whole, and so does an adapter's: it tells by itself what has arrived. */
-    private boolean maySetAside(TargetSnapshot intended) throws BackendUnavailableException {
-        return TimedCommit.deadline(context, intended).isEmpty() && (state.isSendingToDevice || !planner.isAdapter());
-    }
-
-    private void noteUnanswered(TargetSnapshot intended, Backlog.Waiting waiting, BackendUnavailableException failure) {
-        try {
-            if ((failure.isUnanswered() || backend.session() != session)
-                    && state.isSendingToDevice
-                    && maySetAside(intended)) {
-                setAside.unanswered(intended, waiting.steps(), reason(failure));
-            }
-        } catch (BackendUnavailableException _) {
-            // The change is sent again as it is.
+    /** The comparison after an import or a restore of the device's own values only looks: neither may lead to a correction. */
+    private void verify(Restoration restoration) {
+        Unknown cause = doubt == null && !restoration.drifted().isEmpty() ? Unknown.UNCOMPARED : doubt;
+        doubt = null;
+        if (cause != null) { report.unverified(cause.cause(), cause.reason()); }
+        if (restoration.hasImport() || !restoration.drifted().isEmpty()) {
+            drift.look();
+        } else if (cause != null) {
+            drift.check();
         }
     }
 
-    private long refusedOrSetAside(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)
-            throws InterruptedException {
-        try {
-            if (maySetAside(intended) && setAside.refused(intended, waiting.steps(), reason(refusal))) {
-                context.held().refused();
-                backlog.signal();
-                return 0;
-            }
-        } catch (BackendUnavailableException _) {
-            // The refusal stands as a whole until the next try.
-        }
-        return refused(intended, waiting, refusal);
-    }
-
-    private long refused(TargetSnapshot intended, Backlog.Waiting waiting, BackendRefusedException refusal)
-            throws InterruptedException {
+    private long refused(Goal goal, BackendRefusedException refusal) {
         failures = 0;
-        state.hasRefused = true;
-        adapter.refused(intended, waiting.steps(), refusal);
-        recorder.refused(intended, waiting.steps(), reason(refusal));
+        known = known.refused();
         report.refused(reason(refusal));
-        context.held().refused();
-        sequence.mergeWithNext(intended);
-        if (!state.unverified.isEmpty()) {
-            checkDrift.run(); // a device that has lost its configuration may refuse a difference for that reason
+        if (doubt != null) {
+            drift.check(); // a device that has lost its configuration may refuse a difference for that reason
         }
-        log.atWarn()
-                .addKeyValue("target", context.id())
-                .addKeyValue("transaction", intended.transaction())
-                .addKeyValue("reason", reason(refusal))
-                .log("refused by the backend");
+        log.atWarn().addKeyValue("target", context.id()).addKeyValue("transaction", goal.to().transaction()).addKeyValue("reason", reason(refusal)).log("refused by the backend");
         return REFUSED_RETRY.toMillis();
     }
 
-    private long unavailable(BackendUnavailableException reason) {
-        state.applied = null; // whether it changed is not known
-        state.hasFailed = true;
-        adapterResults.lostTrack();
+    private long unavailable(BackendUnavailableException failure) {
+        known = known.failed();
+        doubt = failure.isUnanswered() ? UNANSWERED : doubt;
         try {
             context.results().requireLeadership();
+            if (failure.isUnfinished()) {
+                report.unfinished(reason(failure));
+            } else {
+                report.unreachable(reason(failure));
+                log.atWarn().addKeyValue("target", context.id()).addKeyValue("reason", reason(failure)).log("backend did not answer");
+            }
         } catch (BackendUnavailableException deposed) { // the backend is not at fault
             report.problem(reason(deposed));
-            return RETRIES.after(++failures).toMillis();
         }
-        if (reason.isUnfinished()) {
-            report.unfinished(reason(reason));
-            return RETRIES.after(++failures).toMillis();
-        }
-        report.unreachable(reason(reason));
-        log.atWarn()
-                .addKeyValue("target", context.id())
-                .addKeyValue("reason", reason(reason))
-                .log("backend did not answer");
         return RETRIES.after(++failures).toMillis();
     }
 
-    private static String reason(Exception exception) {
-        return String.valueOf(exception.getMessage());
-    }
+    private static String reason(Exception exception) { return String.valueOf(exception.getMessage()); }
 }

@@ -1,4 +1,4 @@
-/** Drives each backend to the intended configuration, and records its answers. */
+/** Decides when a backend gets a change. */
 @NullMarked
 package dev.trimtab.southbound.reconcile;
 

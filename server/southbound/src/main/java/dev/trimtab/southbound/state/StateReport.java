@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.state;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.engine.tree.Edit;
@@ -24,14 +25,12 @@ import java.util.stream.Collectors;
 
 /** Publishes one backend's status, as a part of its {@link TargetState}. Thread-safe; updates are published in order. */
 public final class StateReport {
-    /** Begins the error of a backend that has no way to be read. */
-    public static final String CANNOT_BE_READ = "the backend does not tell what it has: ";
+    
 
     /** Begins the error of a device of which some nodes cannot be read. */
     public static final String NOT_SHOWN = "the device does not show, or the server cannot read: ";
 
-    /** Begins the error of a backend that has failed to answer a comparison. */
-    public static final String NOT_COMPARED = "the backend could not be compared: ";
+    
 
     private static final int ERROR_MAX = 1024;
     private static final int LISTED_MAX = 5;
@@ -60,6 +59,8 @@ public final class StateReport {
     private int differences;
     /** Why it is not known what the backend has; empty while there is evidence. A comparison that begins later clears it. */
     private String unverified = "";
+
+private Cause doubt = Cause.OTHER;
     /** Counts the reasons for doubt. */
     private long doubts;
     /** Whether a Set that got no answer may still overwrite something. */
@@ -108,7 +109,7 @@ public final class StateReport {
     public synchronized void disconnected(String problem) {
         connected = false;
         if (!problem.isEmpty()) {
-            put(error(problem));
+            problem(problem);
         }
         put(leaf("connection", "connecting"), sync("unreachable"));
     }
@@ -131,7 +132,7 @@ public final class StateReport {
         isFailing = false;
         awaitsLateSet = isThreatened;
         List<Edit> edits = new ArrayList<>();
-        edits.add(doubt());
+        edits.addAll(doubt());
         edits.add(sync("in-sync"));
         edits.add(leaf("applied-revision", revision.toString()));
         edits.add(contact());
@@ -139,7 +140,8 @@ public final class StateReport {
     }
 
     /** Nothing says "in sync" until a comparison that begins from now on has found no difference. */
-    public synchronized void unverified(String reason) {
+    public synchronized void unverified(Cause cause, String reason) {
+doubt = cause;
         doubts++;
         unverified = reason;
         if (sync.equals("in-sync")) {
@@ -179,11 +181,11 @@ public final class StateReport {
         return doubts;
     }
 
-    private Edit doubt() {
+    private List<Edit> doubt() {
         if (awaitsLateSet) {
-            return error("an earlier Set got no answer and may still arrive; what it touched will be sent again");
+            return error(Cause.UNCOMPARED, "an earlier Set got no answer and may still arrive; what it touched will be sent again");
         }
-        return unverified.isEmpty() ? new Edit.Delete(state.child("last-error"), "\"\"") : error(unverified);
+        return unverified.isEmpty() ? List.of(new Edit.Delete(state.child("last-error"), "\"\""), new Edit.Delete(state.child("cause"), "\"\"")) : error(doubt, unverified);
     }
 
     /** Whether an adapter does not send something that is configured. */
@@ -233,15 +235,15 @@ public final class StateReport {
                                 null));
     }
 
-    /** The backend gets nothing after a restore. */
-    public synchronized void held(String reason) {
+    /** The backend gets nothing. */
+    public synchronized void held(Cause cause, String reason) {
         isFailing = false;
-        put(sync("held"), error(reason));
+        put(error(cause, reason), sync("held"));
     }
 
     public synchronized void refused(String reason) {
         isFailing = false;
-        put(sync("refused"), error(reason), contact());
+        put(error(Cause.OTHER, reason), sync("refused"), contact());
     }
 
     /** A refused change is about to be sent again. */
@@ -258,7 +260,7 @@ public final class StateReport {
     /** The backend is still at work on a change. */
     public synchronized void unfinished(String howFar) {
         isFailing = false;
-        put(sync("pending"), error(howFar), contact());
+        put(error(Cause.OTHER, howFar), sync("pending"), contact());
         progress = howFar;
     }
 
@@ -269,7 +271,7 @@ public final class StateReport {
 
     public synchronized void unreachable(String reason) {
         isFailing = true;
-        put(sync("unreachable"), error(reason));
+        put(error(Cause.OTHER, reason), sync("unreachable"));
     }
 
     /** The differences between the model and the backend's modules. */
@@ -380,16 +382,16 @@ public final class StateReport {
     }
 
     public void problem(String reason) {
-        put(error(reason));
-    }
+        problem(Cause.OTHER, reason); }
+
+public void problem(Cause cause, String reason) { put(error(cause, reason)); }
 
     /** Whether there is a connection to the backend. */
     public boolean isConnected() {
         return connected;
     }
 
-    private Edit error(String reason) {
-        return leaf("last-error", reason.length() > ERROR_MAX ? reason.substring(0, ERROR_MAX) : reason);
+    private List<Edit> error(Cause cause, String reason) { return List.of(leaf("cause", cause.word()),  leaf("last-error", reason.length() > ERROR_MAX ? reason.substring(0, ERROR_MAX) : reason));
     }
 
     private Edit contact() {
@@ -397,7 +399,9 @@ public final class StateReport {
         return leaf("last-contact", now.toString());
     }
 
-    private void put(Edit... edits) {
+    private void put(List<Edit> error, Edit... more) { report(Stream.concat(error.stream(), Stream.of(more)).toList()); }
+
+private void put(Edit... edits) {
         report(List.of(edits));
     }
 

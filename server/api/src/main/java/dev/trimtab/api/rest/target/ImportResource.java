@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest.target;
 
+import dev.trimtab.api.rest.http.Dtos;
+import dev.trimtab.model.Path;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.raw;
 
@@ -19,7 +21,7 @@ public record ImportResource(BackendService backends, Changes changes) {
         BackendService.ImportPreview found = backends.previewImport(call.principal(), call.target(), backend(call));
         return new ImportPreviewDto(
                 Objects.requireNonNull(raw(found.json())),
-                each(found.foreign(), one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message())));
+                each(found.foreign(), one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message()))).withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString)));
     }
 
     public ImportProgressDto progress(Call<?> call) {

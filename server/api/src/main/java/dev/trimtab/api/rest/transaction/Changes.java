@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.transaction;
 
+import java.util.stream.Gatherers;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
@@ -39,7 +40,6 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changerequest.Referral;
-import dev.trimtab.southbound.BackendPreview;
 import dev.trimtab.southbound.BackendService;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -54,7 +54,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Hands a decoded change to the transaction service, waits for backends where that was asked for, and answers. */
 public final class Changes {
-    private static final Set<String> UNANSWERED = Set.of("pending", "unreachable");
+    private static final int PREVIEWS_AT_ONCE = 50;
+private static final Set<String> UNANSWERED = Set.of("pending", "unreachable");
 
     private final TransactionService transactions;
     private final ReadService reads;
@@ -101,13 +102,11 @@ public final class Changes {
     }
 
     /** The commit's result; the answer's status is set to 200 and may be replaced before {@link #answer}. */
-    public CommitResult commit(Request request) {
-        CommitResult result = orRequest(
-                request.options(),
-                () -> transactions.commit(request.command(), request.options().abandoned()),
-                () -> requests.filing().request(request.command()));
-        return undoneIfRefused(request.principal(), result, request.options());
-    }
+    public CommitResult commit(Request request) { return commit(request.command(), request.options()); }
+
+private CommitResult commit(Command command, WriteOptions options) {
+  CommitResult result = orRequest(options, () -> transactions.commit(command, options.abandoned()), () -> requests.filing().request(command));
+  return undoneIfRefused(command.principal(), result, options); }
 
     /** Commits. If a second person is missing and the options say so, it asks for one, and the refusal names that request. */
     static CommitResult orRequest(
@@ -137,7 +136,8 @@ public final class Changes {
     /** Commits what a backend has as the caller's own change. */
     public CommitResult takeOver(Principal principal, BackendService.Takeover change, WriteOptions given) {
         WriteOptions options = given.comment().isEmpty() ? given.commented(change.comment()) : given;
-        return commit(new Request(principal, change.operations(), change.expected(), options));
+        CommitResult result = commit(new Request(principal, change.operations(), change.expected(), options).command().withLineages(change.lineages()), options);
+return change.remark().isEmpty() ? result : result.withNotices(result.notices().withWarning(change.remark()));
     }
 
     /** Whether the request's idempotency key has led to a transaction already. */
@@ -219,10 +219,12 @@ public final class Changes {
         if (result.index() > 0) {
             ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
         }
-        Optional<List<TargetResult>> results =
+        long begun = System.nanoTime();
+Optional<List<TargetResult>> results =
                 options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, result, wait, options));
         List<ApiTargetChangeDto> targets = targets(result, withEdits, results);
-        boolean pending = targets.stream().anyMatch(Changes::isPending);
+        options.patience().ifPresent(wait -> targets.addAll(unchanged(principal, result, wait.minusNanos(System.nanoTime() - begun))));
+boolean pending = targets.stream().anyMatch(Changes::isPending);
         if (pending) {
             locate(ctx, result);
         }
@@ -245,7 +247,15 @@ public final class Changes {
                 : body.withPendingCommit(pendingCommit(principal, result, options.confirmation()));
     }
 
-    private static boolean isPending(ApiTargetChangeDto target) {
+    /** The targets that were as wanted already, and whose backends do not have that. */
+private List<ApiTargetChangeDto> unchanged(Principal principal, CommitResult result, Duration wait) {
+  List<TargetResult> lacking = backends.awaitUnchanged(principal, result, wait);
+  new BackendService.Awaited(lacking, true).refusal().ifPresent(refused -> { throw refused.asException(); });
+  return lacking.stream().map(one -> json.withStatus(new ApiTargetChangeDto(one.target().value()).withRevision(one.revision().value()), one.index(), one.target(), one.revision(),
+      one.status() == TargetResult.Status.PENDING ? Map.of() : Map.of(one.target(), one))).toList();
+}
+
+private static boolean isPending(ApiTargetChangeDto target) {
         return UNANSWERED.contains(target.statusOr(""))
                 || target.backendsOrEmpty().stream().anyMatch(backend -> UNANSWERED.contains(backend.status()));
     }
@@ -264,17 +274,12 @@ public final class Changes {
                         .orElse(null);
     }
 
-    /** The adapters' previews of changes that are not committed; null for none. */
+    /** The backends' previews of changes that are not committed; null for none. */
     public @Nullable List<ApiPreviewDto> previews(
             Principal principal, Map<TargetId, TargetChange> changes, boolean isUndo) {
-        List<ApiPreviewDto> all = new ArrayList<>();
-        new TreeMap<>(changes).forEach((target, change) -> {
-            for (BackendPreview one : backends.previews(principal, target, change, isUndo)) {
-                all.add(new ApiPreviewDto(
-                        target.value(), one.backend(), one.system(), word(one.outcome()), one.text()));
-            }
-        });
-        return nullIfEmpty(all);
+        return nullIfEmpty(new TreeMap<>(changes).entrySet().stream()
+ .gather(Gatherers.mapConcurrent(PREVIEWS_AT_ONCE, change -> each(backends.previews(principal, change.getKey(), change.getValue(), isUndo),
+   one -> new ApiPreviewDto(change.getKey().value(), one.backend(), one.system(), word(one.outcome()), one.text())))).flatMap(List::stream).toList());
     }
 
     /** The destructive effects of a valid change set; null for none. */

@@ -26,7 +26,6 @@ import dev.trimtab.feature.alarms.source.ServerAlarms;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.adapter.AdapterHost;
-import dev.trimtab.southbound.state.StateReport;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -439,12 +438,12 @@ class AlarmsApiTest {
         var source = new BackendAlarms(rest.platform.kernel().targets(), InstantSource.system());
 
         report.accept("acme", doubt + "'system': [{'name': 'ws://cell.example', 'status': 'not-verified'}]}");
-        report.accept("probe", doubt + "'last-error': '" + StateReport.CANNOT_BE_READ + "UNIMPLEMENTED'}");
+        report.accept("probe", doubt + "'cause': 'unreadable', 'last-error': 'UNIMPLEMENTED'}");
         source.check(findings);
         assertThat(raised).isEmpty();
         assertThat(source.notInSync()).isEmpty();
 
-        report.accept("probe", doubt + "'last-error': 'the backend could not be compared'}");
+        report.accept("probe", doubt + "'cause': 'other', 'last-error': 'the backend could not be compared'}");
         report.accept("acme", "{'connection': 'connected', 'sync': 'pending', 'applied-revision': '3'}");
         source.check(findings);
         assertThat(raised)
@@ -460,7 +459,7 @@ class AlarmsApiTest {
                 .isZero();
 
         raised.clear();
-        report.accept("probe", doubt + "'last-error': '" + StateReport.NOT_COMPARED + "it hangs'}");
+        report.accept("probe", doubt + "'cause': 'no-answer', 'last-error': 'it hangs'}");
         source.check(findings);
         assertThat(raised).extracting(Finding::text).contains("The backend of probe keeps failing: it hangs");
     }

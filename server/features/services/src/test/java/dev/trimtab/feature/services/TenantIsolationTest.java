@@ -1,5 +1,6 @@
 package dev.trimtab.feature.services;
 
+import dev.trimtab.core.transaction.TestServer;
 import static dev.trimtab.feature.services.Lab.ADMIN;
 import static dev.trimtab.feature.services.Lab.ALICE;
 import static dev.trimtab.feature.services.Lab.GREG;
@@ -30,7 +31,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.FakeBackend;
 import dev.trimtab.southbound.Southbound;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.reconcile.SetAsideRecord;
+import dev.trimtab.southbound.driver.SetAsideRecord;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -259,7 +260,7 @@ class TenantIsolationTest {
         TargetResult first = result(lab.commit(put("acme", "/net[name=a]/service/mode", "'" + mode + "'")));
         device().refuseWhatHas("666");
         shutdown("p1");
-        southbound.correct(CORE, false);
+        southbound.correct(TestServer.ADMIN, CORE, false);
 
         assertThat(first.status()).as(first.message()).isEqualTo(isRefused ? Status.REFUSED : Status.APPLIED);
         await().atMost(LONG).untilAsserted(() -> assertThat(device().at("/acl")).containsSubsequence("theirs", "p1"));
@@ -276,7 +277,7 @@ class TenantIsolationTest {
         shutdown("p1");
         device().refuseWhatHas("nothing any more");
 
-        southbound.correct(CORE, false);
+        southbound.correct(TestServer.ADMIN, CORE, false);
 
         await().atMost(LONG).until(() -> result(change).status() == Status.APPLIED);
         assertAsIntended();
@@ -423,7 +424,7 @@ class TenantIsolationTest {
 
     private List<Edit> drift() {
         return await().atMost(LONG)
-                .until(() -> southbound.drift(CORE), Optional::isPresent)
+                .until(() -> southbound.drift(CORE).getFirst().drift(), Optional::isPresent)
                 .orElseThrow()
                 .edits();
     }

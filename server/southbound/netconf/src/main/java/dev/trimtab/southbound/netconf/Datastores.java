@@ -117,7 +117,9 @@ final class Datastores {
     /** Has the device validate a change, and leaves it as it was. Gives the reason if it is not valid. */
     Optional<String> tryOut(XmlData codec, BackendChange change)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException {
-        if (!turn.tryLock(TURN_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        Optional<String> harm = profile.unsafeValidation();
+if (harm.isPresent()) { throw new BackendRefusedException(harm.get()); }
+if (!turn.tryLock(TURN_WAIT_SECONDS, TimeUnit.SECONDS)) {
             throw new BackendUnavailableException("the device is busy with another change");
         }
         try {

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.netconf;
 
+import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.core.port.action.ActionCall;
@@ -172,7 +173,7 @@ final class NetconfBackend implements Backend {
     @Override
     public List<SystemPreview> preview(BackendChange change)
             throws BackendRefusedException, BackendUnavailableException {
-        if (change.replacements().stream().anyMatch(one -> new String(one.json(), UTF_8).contains(Mask.JSON))) {
+        if (Stream.concat(change.replacements().stream().map(BackendChange.Replacement::json), change.updates().stream().map(BackendChange.Update::json)).anyMatch(json -> new String(json, UTF_8).contains(Mask.JSON))) {
             throw new BackendRefusedException("the change has secrets that a dry run does not show");
         }
         try {

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms.source;
 
+import dev.trimtab.southbound.state.Cause;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimap;
@@ -17,7 +18,6 @@ import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.state.StateReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -75,12 +75,10 @@ public final class BackendAlarms implements AlarmSource {
     }
 
     private static boolean isSettled(DataNode state) {
-        String error = state.text("last-error");
+        String cause = state.text("cause");
         return state.text("sync").equals("in-sync")
                 || (state.text("sync").equals("not-verified")
-                        && (error.isEmpty()
-                                || error.startsWith(StateReport.CANNOT_BE_READ)
-                                || error.startsWith(StateReport.NOT_SHOWN)));
+                        && (cause.isEmpty() || cause.equals(Cause.UNREADABLE.word()) || cause.equals(Cause.NOT_SHOWN.word())));
     }
 
     @Override
@@ -230,8 +228,8 @@ public final class BackendAlarms implements AlarmSource {
                             state.at("drift").number("differences") + " differences"));
                 case "not-verified" -> {
                     if (!isSettled(state)) {
-                        Finding doubt = error.startsWith(StateReport.NOT_COMPARED)
-                                ? unreachable(isConnected, error.substring(StateReport.NOT_COMPARED.length()))
+                        Finding doubt = state.text("cause").equals(Cause.NO_ANSWER.word())
+                                ? unreachable(isConnected, error)
                                 : finding(NOT_VERIFIED, Severity.WARNING, "may not have the configuration", error);
                         findings.raise(doubt.after(DOUBT));
                         add(unknown.passing, name, DRIFTED);

@@ -13,7 +13,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.diff.PriorValues;
+import dev.trimtab.southbound.records.PriorValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -15,7 +15,6 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.OwnDeletes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,7 +56,7 @@ final class OutputWriter implements Consumer<TreeDraft> {
         resolution.released.stream()
                 .filter(slot -> slot.isLeaf()
                         && !slot.at().schema().isKey()
-                        && OwnDeletes.repeatsKey(slot.at().schema()))
+                        && Nodes.repeatsKey(slot.at().schema()))
                 .forEach(slot -> repeatedKeys.put(slot.holder(), slot));
     }
 

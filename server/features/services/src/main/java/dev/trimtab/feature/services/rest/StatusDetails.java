@@ -18,7 +18,7 @@ import dev.trimtab.feature.services.status.Status;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.reconcile.SetAsideRecord;
+import dev.trimtab.southbound.driver.SetAsideRecord;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.Iterators;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
-import dev.trimtab.southbound.diff.Unmoved;
+import dev.trimtab.southbound.plan.Unmoved;
 import dev.trimtab.southbound.netconf.xml.XmlText;
 import java.util.ArrayList;
 import java.util.HashMap;

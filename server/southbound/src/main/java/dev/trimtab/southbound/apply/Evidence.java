@@ -1,0 +1,77 @@
+package dev.trimtab.southbound.apply;
+
+import dev.trimtab.southbound.plan.Plan;
+import com.google.common.collect.Maps;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.state.StateReport;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a device showed of a change that it had confirmed.
+ *
+ * @param differing the nodes that it has otherwise than they were sent
+ * @param unknown the nodes that it does not show, or whose values cannot be read
+ * @param leftBehind the deleted nodes that it has, or may have
+ * @param drifted the configured nodes at which an undo has given it its own value back
+ * @param isUnread whether it could not be read back
+ */
+public record Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind, List<Path> drifted, boolean isUnread) {
+    public static final Evidence NONE = new Evidence(List.of(), List.of(), Map.of());
+
+    public Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) { this(differing, unknown, leftBehind, List.of(), false); }
+
+/** What is known of a plan without reading the backend. */
+public static Evidence of(Plan plan) { return new Evidence(List.of(), List.of(), plan.leftBehind(), plan.restoration().drifted(), false); }
+
+public Evidence and(Evidence later) {
+        Map<Path, LeftBehind> all = new LinkedHashMap<>(leftBehind);
+        all.putAll(later.leftBehind);
+        return new Evidence(
+                Stream.concat(differing.stream(), later.differing.stream()).toList(),
+                Stream.concat(unknown.stream(), later.unknown.stream()).toList(),
+                all, Stream.concat(drifted.stream(), later.drifted.stream()).toList(), isUnread || later.isUnread);
+    }
+
+    /** The part that is about the edits of one transaction. */
+    Evidence about(List<Path> touched) {
+        Predicate<Path> isTouched = node -> touched.stream().anyMatch(edit -> Nodes.overlap(node, edit));
+        return new Evidence(
+                differing.stream().filter(isTouched).toList(),
+                unknown.stream().filter(isTouched).toList(),
+                Maps.filterKeys(leftBehind, isTouched::test), drifted.stream().filter(isTouched).toList(), isUnread);
+    }
+
+    public TargetResult.Status status() {
+        if (!differing.isEmpty() || leftBehind.containsValue(LeftBehind.KEPT)) { return TargetResult.Status.DIFFERS; }
+return isUnread || !unknown.isEmpty() || leftBehind.containsValue(LeftBehind.NOT_SHOWN) || leftBehind.containsValue(LeftBehind.UNRESTORED) ? TargetResult.Status.NOT_VERIFIED : TargetResult.Status.APPLIED;
+    }
+
+    /** For the transaction; empty if the device has all of it. It names paths and no values, which a reader may have no right to. */
+    public String remark() {
+        List<String> parts = new ArrayList<>();
+        if (!differing.isEmpty()) {
+            parts.add("the device shows another value or order at " + StateReport.listed(differing));
+        }
+        for (LeftBehind why : LeftBehind.values()) {
+            List<Path> nodes =
+                    List.copyOf(Maps.filterValues(leftBehind, why::equals).keySet());
+            if (!nodes.isEmpty()) {
+                parts.add(why.words() + ": " + StateReport.listed(nodes));
+            }
+        }
+        if (!unknown.isEmpty()) {
+            parts.add(StateReport.NOT_SHOWN + StateReport.listed(unknown));
+        }
+        if (!drifted.isEmpty()) { parts.add("the device has its earlier value, and not the configured one, at " + StateReport.listed(drifted)); }
+if (isUnread) { parts.add("the device has confirmed it, and could not be read back"); }
+return (status() == TargetResult.Status.DIFFERS ? TargetResult.NOT_AS_SENT : "") + String.join("; ", parts);
+    }
+}

@@ -1,0 +1,316 @@
+package dev.trimtab.southbound.apply;
+
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.diff.LeafListValues;
+import dev.trimtab.southbound.observe.OptionalReads;
+import dev.trimtab.southbound.observe.Read;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.observe.Additions;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.observe.Comparison;
+import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.DeviceMemory.Fact;
+import dev.trimtab.southbound.records.DeviceMemory.Kind;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.diff.StaleNodes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reads the places of a change from a device that has confirmed it, and notes in the {@link DeviceMemory} what the device made of them. A
+ * read that fails never fails the change. Not thread-safe. Source: ADR 115.
+ */
+public final class ReadBack {
+    
+
+    private final BackendContext context;
+    private final Backend backend;
+    private final DeviceMemory memory;
+
+    private final OptionalReads reads;
+
+    /**
+     * What a device had before a change.
+     *
+     * @param places at which the device may add something
+     */
+    public record Before(List<Path> places, Optional<PresentTree> present) {}
+
+    public ReadBack(BackendContext context, Backend backend, OptionalReads reads) {
+this.reads = reads;
+        this.context = context;
+        this.backend = backend;
+        this.memory = context.memory();
+    }
+
+    /** Reads only where the change creates an entry or sets a password. What is new there afterwards is the device's own. */
+    public Before before(Plan plan) {
+TargetSnapshot intended = plan.to();
+        List<Path> places = plan.from().isEmpty()
+                        || (plan.isWhole() && !memory.within(Path.ROOT).isEmpty())
+                ? plan.places()
+                : plan.places().stream()
+                        .flatMap(place -> fillable(intended, plan, place))
+                        .distinct()
+                        .toList();
+        
+        return new Before(
+                places, places.isEmpty() ? Optional.empty() : read(() -> plan.isWhole() ? plan.reads().all(ours(intended, plan), intended) : plan.reads().beforeWriting(places, intended)));
+    }
+
+    /** OpenConfig's devices take {@code password}, and show {@code password-hashed} beside it. */
+    private Stream<Path> fillable(TargetSnapshot intended, Plan plan, Path place) {
+        return Stream.concat(
+                StaleNodes.of(intended, plan.from().getFirst(), place).stream()
+                        .filter(node -> hasEntity(intended, node))
+                        .map(node -> node.instance().path()),
+                Nodes.at(intended, place).stream()
+                        .filter(node -> hashed().contains(node.instance()))
+                        .map(_ -> place.parent()));
+    }
+
+    private static boolean hasEntity(TargetSnapshot intended, Match node) {
+        Instance at = node.instance();
+        return Nodes.isEntity(at)
+                || (!Nodes.isValue(at.schema())
+                        && Nodes.below(intended, at).stream().anyMatch(child -> hasEntity(intended, child)));
+    }
+
+    /** What a device shows of a change, and what follows from that. */
+    private record Reading(Evidence evidence, List<Fact> facts) {}
+
+    public Evidence after(Plan plan, Before before) throws BackendUnavailableException, InterruptedException {
+TargetSnapshot intended = plan.to();
+        Optional<Reading> reading = compare(intended, plan, before);
+        Duration lag = backend.habits().lag();
+        if (!lag.isZero() && reading.filter(this::isSurprising).isPresent()) {
+            Thread.sleep(lag);
+            reading = compare(intended, plan, before);
+        }
+        boolean isRead = reading.isPresent();
+        Evidence evidence = new Evidence(List.of(), List.of(), unremoved(intended, plan), plan.restoration().drifted(), !isRead && context.connection().drift().readsBack())
+                .and(reading.map(Reading::evidence).orElse(Evidence.NONE));
+        memory.replace(
+                plan.places().stream()
+                        .flatMap(place -> memory.within(place).stream())
+                        .filter(fact -> isOutdated(fact, intended, plan, isRead))
+                        .toList(),
+                reading.map(Reading::facts).orElse(List.of()));
+        return evidence;
+    }
+
+    /** Whether the device may only have shown what it had before. */
+    private boolean isSurprising(Reading reading) {
+        return reading.evidence().status() == TargetResult.Status.DIFFERS
+                || reading.facts().stream()
+                        .anyMatch(fact -> fact.kind() != Kind.ADDED
+                                && !memory.within(fact.path()).contains(fact));
+    }
+
+    /** The nodes that the plan leaves, and the hidden ones that a delete does not reach. */
+    private Map<Path, LeftBehind> unremoved(TargetSnapshot intended, Plan plan) {
+        Map<Path, LeftBehind> leftBehind = new LinkedHashMap<>(plan.leftBehind());
+        plan.removed().stream()
+                .filter(path -> memory.hides(path) || memory.knows(Kind.HASHED, path, null))
+                .filter(path -> plan.leftBehind().keySet().stream().noneMatch(entry -> entry.contains(path)))
+                .filter(path -> intended.model()
+                        .root()
+                        .descendant(path)
+                        .filter(backend.habits().removesUnseen())
+                        .isEmpty())
+                .forEach(path -> leftBehind.put(path, LeftBehind.NOT_SHOWN));
+        return leftBehind;
+    }
+
+    /** Empty if the device cannot be read. */
+    private Optional<Reading> compare(TargetSnapshot intended, Plan plan, Before before)
+            throws BackendUnavailableException {
+        List<Path> places =
+                Stream.concat(plan.places().stream(), before.places().stream()).toList();
+        var device = new DeviceReads(backend);
+PresentTree present = read(() -> plan.isWhole() ? device.all(ours(intended, plan), intended) : device.at(places, intended))
+                .orElse(null);
+        if (present == null) {
+            return Optional.empty();
+        }
+        Claims claims = context.claimsOn(intended);
+        var comparison = new Comparison(intended, present, list -> LeafListValues.isShared(list, claims));
+        plan.places().forEach(comparison::add);
+        List<Fact> facts = new ArrayList<>(added(intended, plan, before, present));
+        Map<Path, LeftBehind> kept = new LinkedHashMap<>();
+        kept(plan, present, comparison).forEach(path -> {
+            kept.put(path, LeftBehind.KEPT);
+            if (hasOurValues(path, plan, comparison)) {
+                // The leaves have facts of their own, in case somebody adds to the entry.
+                Stream.concat(Stream.of(path), plan.from().stream().flatMap(old -> removableLeaves(old, path)))
+                        .forEach(node -> present.json(intended.model(), node)
+                                .ifPresent(shown -> facts.add(Fact.of(Kind.KEPT, node, shown))));
+            }
+        });
+        List<Path> differing = new ArrayList<>();
+        List<Path> unknown = new ArrayList<>();
+        for (Edit.Put edit : comparison.differences()) {
+            Path path = edit.path();
+            if (edit.before() == null && present.isUnreadable(path)) {
+                unknown.add(path);
+            } else if (isEarlierHash(plan, edit)) {
+                facts.add(Fact.of(Kind.STALE, path, edit.before() + edit.json()));
+                differing.add(path);
+            } else if (isHash(intended, plan, edit)) {
+                facts.add(Fact.of(Kind.HASHED, path, edit.before()));
+            } else if (edit.before() == null && !present.isUnfit(path)) {
+                facts.add(Fact.of(Kind.HIDDEN, path, null));
+                unknown.add(path);
+            } else if (!context.isEnvironment(edit)) {
+                differing.add(path);
+            }
+        }
+        return Optional.of(new Reading(new Evidence(differing, unknown, kept), facts));
+    }
+
+    private HashedLeaves hashed() {
+        return new HashedLeaves(backend.habits(), context.connection().drift());
+    }
+
+    private static boolean isOutdated(Fact fact, TargetSnapshot intended, Plan plan, boolean isRead) {
+        boolean isConfigured = !Nodes.at(intended, fact.path()).isEmpty();
+        return switch (fact.kind()) {
+            case ADDED -> !isInOurEntry(intended, fact.path());
+            case KEPT -> isConfigured; // the drift check finds out when it has gone
+            case HASHED, HIDDEN, STALE -> isRead || !plan.isWhole() || !isConfigured;
+        };
+    }
+
+    private boolean isEarlierHash(Plan plan, Edit.Put edit) {
+        String shown = edit.before();
+        boolean isNew = plan.from().stream()
+                .flatMap(one -> Nodes.at(one, edit.path()).stream())
+                .noneMatch(old ->
+                        JsonWriter.text(old.instance().schema(), old.node()).equals(edit.json()));
+        return shown != null
+                && HashedLeaves.mayBeHash(shown)
+                && (isNew
+                        ? memory.knows(Kind.HASHED, edit.path(), shown)
+                        : memory.knows(Kind.STALE, edit.path(), shown + edit.json()));
+    }
+
+    private static Stream<Path> removableLeaves(TargetSnapshot old, Path top) {
+        return Nodes.at(old, top).stream().flatMap(node -> {
+            SchemaNode schema = node.instance().schema();
+            if (!Nodes.isValue(schema) && !node.instance().path().hasWildcard()) {
+                return removableLeaves(old, node.instance().path().child(PathElement.ANY));
+            }
+            return schema.kind() == SchemaNode.Kind.LEAF
+                            && !schema.isKey()
+                            && !schema.mandatory()
+                            && !Nodes.repeatsKey(node)
+                    ? Stream.of(node.instance().path())
+                    : Stream.empty();
+        });
+    }
+
+    /** A physical port comes back after each delete, but with nothing of ours that it could do without. */
+    private boolean hasOurValues(Path deleted, Plan plan, Comparison comparison) {
+        return memory.within(deleted).stream().anyMatch(fact -> fact.kind() == Kind.HASHED)
+                || plan.from().stream()
+                        .anyMatch(old -> Nodes.at(old, deleted).stream()
+                                .flatMap(node -> comparison.leftovers(old, node))
+                                .anyMatch(left -> !left.instance().schema().mandatory()
+                                        && Nodes.leaves(left.node())
+                                                > left.instance()
+                                                        .schema()
+                                                        .keys()
+                                                        .size()));
+    }
+
+    /** A device that still shows our earlier value has not hashed the new one. */
+    private boolean isHash(TargetSnapshot intended, Plan plan, Edit.Put edit) {
+        return hashed().contains(PathResolver.logged(intended.model(), edit.path()))
+                && plan.from().stream()
+                        .flatMap(one -> Nodes.at(one, edit.path()).stream())
+                        .noneMatch(old -> JsonWriter.text(old.instance().schema(), old.node())
+                                .equals(edit.before()));
+    }
+
+    /** The deleted entries that the device still has, and the deleted leaves that still have our value. */
+    private Stream<Path> kept(Plan plan, PresentTree present, Comparison comparison) {
+        return plan.removed().stream()
+                .filter(path -> plan.from().stream()
+                        .anyMatch(old -> Nodes.at(old, path).stream()
+                                .anyMatch(node -> Nodes.isEntity(node.instance())
+                                        ? present.configures(node.instance(), backend.readsExactly())
+                                        : comparison
+                                                .leftovers(old, node)
+                                                .findAny()
+                                                .isPresent())));
+    }
+
+    /** What the device shows in the entries that it did not have before, also nodes that the model does not know, and the leaves that it changed in others. */
+    private List<Fact> added(TargetSnapshot intended, Plan plan, Before before, PresentTree present) {
+        PresentTree earlier = before.present().orElse(null);
+        if (earlier == null) {
+            return List.of();
+        }
+        var additions = new Additions(intended.model(), ours(intended, plan), present, backend.readsExactly());
+        Set<Path> places = Set.copyOf(before.places());
+        return Stream.concat(
+                        before.places().stream()
+                                .flatMap(place -> additions.at(place).stream())
+                                .filter(edit -> Nodes.at(intended, edit.path()).isEmpty())
+                                .map(edit -> Fact.of(Kind.ADDED, edit.path(), edit.before())),
+                        present.foreign().stream()
+                                .filter(node -> ChangedPaths.isWithin(node.path(), places))
+                                .map(node -> Fact.of(Kind.ADDED, node.path(), node.value())))
+                .filter(fact -> Nodes.entityAround(intended.model(), fact.path())
+                        .filter(entry -> intended.read(entry.id()).isPresent()
+                                && (!earlier.configures(entry, backend.readsExactly())
+                                        || isChangedLeaf(intended.model(), fact.path(), earlier, present))
+                                && !earlier.isUnreadable(entry.path()))
+                        .isPresent())
+                .toList();
+    }
+
+    private static boolean isChangedLeaf(LoadedModel model, Path node, PresentTree earlier, PresentTree present) {
+        return model.root()
+                        .descendant(node)
+                        .filter(schema -> schema.kind() == SchemaNode.Kind.LEAF)
+                        .isPresent()
+                && !earlier.json(model, node).equals(present.json(model, node));
+    }
+
+    private static boolean isInOurEntry(TargetSnapshot intended, Path node) {
+        return Nodes.entityAround(intended.model(), node)
+                .flatMap(entry -> intended.read(entry.id()))
+                .isPresent();
+    }
+
+    private static List<TargetSnapshot> ours(TargetSnapshot intended, Plan plan) {
+        return Stream.concat(plan.from().stream(), Stream.of(intended)).toList();
+    }
+
+private Optional<PresentTree> read(Read<PresentTree> read) { return context.connection().drift().readsBack() ? reads.read(read).filter(PresentTree::isUnderstood) : Optional.empty(); }
+}

@@ -1,0 +1,14 @@
+package dev.trimtab.southbound.drift;
+
+import java.util.Optional;
+/**
+ * One backend's answer to a request for its drift.
+ *
+ * @param drift empty if it could not be compared
+ * @param reason why it could not; otherwise empty
+ */
+public record Checked(String backend, Optional<Drift> drift, String reason) {
+    public static Checked unknown(String backend, String reason) { return new Checked(backend, Optional.empty(), reason); }
+
+    public int count() { return drift.map(Drift::count).orElse(0); }
+}

@@ -1,0 +1,146 @@
+package dev.trimtab.southbound.driver;
+
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.Results;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.Remark;
+import dev.trimtab.southbound.state.Accounting;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the results of single transactions from an adapter's answers: which values of each are not in effect, and which transaction has
+ * arrived although another system refuses an older one. Belongs to one reconciler. Source: ADR 44.
+ */
+final class AdapterResults {
+    /** Begins the message about values that are not in effect. */
+    static final String EXCEPTIONS = "not all of it is in effect. ";
+
+    private final BackendId backend;
+    private final Accounting accounting;
+    private final Results results;
+    private final InstantSource clock;
+    /** The transactions that have arrived since the adapter accepted a Set as a whole. */
+    private final Set<Long> arrived = new HashSet<>();
+    /** The remarks that the last answer added. */
+    private List<Remark> added = List.of();
+    /** The revision of the previous Set, if it was refused. */
+    private @Nullable Revision refused;
+
+    AdapterResults(BackendContext context) {
+        this.backend = context.id();
+        this.accounting = context.accounting();
+        this.results = context.results();
+        this.clock = context.clock();
+    }
+
+    /** The adapter has answered a Set. */
+    void answered(Backend adapter) throws BackendUnavailableException {
+        Optional<Set<Remark>> before = accounting.notInEffect().map(Set::copyOf);
+        accounting.refresh(adapter);
+        added = before.map(known ->
+                        remarks().filter(remark -> !known.contains(remark)).toList())
+                .orElse(List.of());
+    }
+
+    /** It is not known what the adapter got last. */
+    void lostTrack() {
+        refused = null;
+    }
+
+    /** Notes what is not in effect of the earlier transactions that a confirmed Set carried. */
+    void confirmed(TargetSnapshot sent, List<Backlog.Step> steps, List<Revision> carried) throws InterruptedException {
+        for (Backlog.Step step : steps) {
+            if (step.revision().compareTo(sent.revision()) < 0
+                    && carried.contains(step.revision())
+                    && (refused == null || step.revision().compareTo(refused) > 0)) {
+                String exceptions = words(touched(step));
+                if (!exceptions.isEmpty()) {
+                    note(step.transaction(), step.revision(), exceptions);
+                }
+            }
+        }
+        refused = null;
+        arrived.clear();
+    }
+
+    /** Notes the transactions that have arrived although the Set was refused. */
+    void refused(TargetSnapshot sent, List<Backlog.Step> steps, boolean isRepeated) throws InterruptedException {
+        Revision before = refused;
+        refused = sent.revision();
+        if (!isRepeated || before == null || before.compareTo(sent.revision()) >= 0) {
+            return;
+        }
+        for (Backlog.Step step : steps) {
+            if (step.revision().compareTo(before) > 0 && step.revision().compareTo(sent.revision()) < 0) {
+                note(step.transaction(), step.revision(), words(touched(step)));
+            }
+        }
+        note(sent.transaction(), sent.revision(), exceptions(sent, steps));
+    }
+
+    /** Whether a transaction is known to have arrived, whatever is refused of others. */
+    boolean hasArrived(long transaction) {
+        return arrived.contains(transaction)
+                || results.noted(transaction, backend)
+                        .filter(TargetResult::isIsolated)
+                        .isPresent();
+    }
+
+    /** Why something of the newest transaction of a Set is not in effect; empty if all of it is. */
+    String exceptions(TargetSnapshot sent, List<Backlog.Step> steps) {
+        if (remarks().findAny().isEmpty()) {
+            return "";
+        }
+        return steps.stream()
+                .filter(step -> step.revision().equals(sent.revision()))
+                .findFirst()
+                .map(step -> words(Stream.concat(touched(step), added.stream())))
+                .or(() -> results.noted(
+                                sent.transaction(), backend) // it is sent again, and its paths are not known any more
+                        .filter(result -> result.status() == TargetResult.Status.APPLIED)
+                        .map(TargetResult::message))
+                .orElseGet(() -> words(remarks()));
+    }
+
+    /** Why something of an earlier transaction of a Set is not in effect; empty if all of it is. */
+    String exceptions(Backlog.Step step) {
+        return words(touched(step));
+    }
+
+    private Stream<Remark> remarks() {
+        return accounting.notInEffect().orElse(List.of()).stream()
+                .filter(remark -> !remark.status().equals("refused"));
+    }
+
+    private Stream<Remark> touched(Backlog.Step step) {
+        return remarks().filter(remark -> step.touched().stream().anyMatch(remark::concerns));
+    }
+
+    private static String words(Stream<Remark> remarks) {
+        String reasons = remarks.map(Remark::reason).distinct().collect(Collectors.joining(" "));
+        return reasons.isEmpty() ? "" : EXCEPTIONS + reasons;
+    }
+
+    private void note(long transaction, Revision revision, String exceptions) throws InterruptedException {
+        if (arrived.size() > TargetResult.KEPT) {
+            arrived.clear(); // the store has them by now
+        }
+        arrived.add(transaction);
+        results.add(List.of(new TargetResult(
+                        backend, transaction, revision, TargetResult.Status.APPLIED, clock.instant(), exceptions)
+                .isolated()));
+    }
+}

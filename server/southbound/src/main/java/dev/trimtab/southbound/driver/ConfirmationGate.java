@@ -1,0 +1,76 @@
+package dev.trimtab.southbound.driver;
+
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an adapter from destroying something for a commit that is not confirmed. An adapter that can defer its destructive effects gets
+ * the change with a mark, and again without it. Any other gets such a change only after the confirmation. Not thread-safe. Source: ADR 86.
+ */
+final class ConfirmationGate {
+    private final Backend backend;
+    private final SentRevisions revisions;
+    private final RevisionMarks marks;
+
+    /** The last revision that was found to be destructive, so that each poll need not ask again. */
+    private @Nullable Revision destructive;
+
+    /** The configuration that the adapter has accepted with the mark; null if it defers nothing. */
+    private @Nullable TargetSnapshot deferring;
+
+    ConfirmationGate(BackendContext context, Backend backend) {
+        this.backend = backend;
+        this.revisions = context.sent();
+        this.marks = context.marks();
+    }
+
+    /** The marks for a configuration that is to be sent now. */
+BackendChange.Marks marks(TargetSnapshot next) {
+Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
+return new BackendChange.Marks(EffectQuery.name(next), marks.hasUndo(next.target(), from, next.revision()), backend.features().hasEffects() && marks.hasUnconfirmed(next.target(), next.revision()), next.revision().value()); }
+
+/** Whether a configuration with these marks must not be sent yet. */
+    boolean blocks(TargetSnapshot next, BackendChange.Marks marked) throws BackendUnavailableException {
+        
+        if (!marked.isUnconfirmed()) { return false; }
+if (next.revision().equals(destructive)) {
+            return true;
+        }
+        var query = new EffectQuery(backend, revisions);
+        try {
+            for (TargetSnapshot sent : revisions.snapshots()) {
+                if (sent.model().equals(next.model())
+                        && backend.features().needsConfirmation(query.of(sent, next, marked.isUndo()))) {
+                    destructive = next.revision();
+                    return true;
+                }
+            }
+            return false;
+        } catch (BackendRefusedException e) {
+            throw new BackendUnavailableException("the adapter does not name its effects: " + e.getMessage());
+        }
+    }
+
+    void accepted(TargetSnapshot sent, BackendChange.Marks marked) {
+        deferring = marked.isUnconfirmed() && backend.features().defersEffects() ? sent : null;
+    }
+
+    /** Whether the adapter defers effects, and has to get the confirmation. */
+    boolean isDeferring() {
+        return deferring != null;
+    }
+
+    /** Whether the adapter defers effects for a commit that has been confirmed since. */
+    boolean owesConfirmation() {
+        TargetSnapshot sent = deferring;
+        return sent != null && !marks.hasUnconfirmed(sent.target(), sent.revision());
+    }
+}

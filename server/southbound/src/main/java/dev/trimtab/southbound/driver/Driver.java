@@ -1,0 +1,61 @@
+package dev.trimtab.southbound.driver;
+
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.plan.Goal;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import dev.trimtab.southbound.observe.Observed;
+import java.util.Optional;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.target.TargetSnapshot;
+/**
+ * Delivery to one backend: {@link #observe}, {@link #plan} and {@link #apply}. The first three methods write nothing, and any thread may
+ * call them. The others belong to the reconciler. Source: ADR 130.
+ */
+public interface Driver {
+    /** @param isHeld whether the backend is held, and so may never have got the configuration. It is then read whole */
+    Observed observe(TargetSnapshot configuration, boolean isHeld);
+
+    /** What an import would make of a configuration. */
+    DeviceConfiguration discover(TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException;
+
+    List<BackendPreview> preview(TargetChange change, TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Whether another address may mean other systems. */
+    boolean isKnownByAddress();
+
+    /** Begins a session. Gives a comparison with what the backend confirmed last, if that can spare it the whole configuration. */
+    Optional<Observed> begin();
+
+    /** Goes on with a change that was left {@link Outcome.Waiting}; empty if there is none. */
+    default Optional<Outcome> resume() throws BackendUnavailableException, InterruptedException { return Optional.empty(); }
+
+    /** Whether there is something to send even without a new revision. */
+    boolean hasWork(Instant now);
+
+    /** When {@link #hasWork} may become true by itself. */
+    Optional<Instant> nextDue(Instant now);
+
+    /** The part of a goal that is sent next. */
+    Goal next(Goal goal) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Present if the goal must not be sent yet. */
+    Optional<Outcome.Waiting> obstacle(Goal goal) throws BackendUnavailableException;
+
+    Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException;
+
+    /** Sends a plan, and records the results of its transactions. */
+    Outcome apply(Goal goal, Plan plan) throws BackendRefusedException, BackendUnavailableException, InterruptedException;
+
+    /**
+     * Records a refusal.
+     *
+     * @param plan null if there was none yet
+     * @return false if it does not stand yet, because less is to be tried at once
+     */
+    boolean refused(Goal goal, @Nullable Plan plan, BackendRefusedException refusal) throws InterruptedException;
+}

@@ -1,0 +1,44 @@
+package dev.trimtab.southbound.driver;
+
+import dev.trimtab.core.log.LeaseStore;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Gives each reconciler that begins a term greater than that of every reconciler before it, on any server. Those that ask while the log is
+ * busy with others share the next entry, and its term: a server may begin with thousands.
+ *
+ * <p>Thread-safe.
+ */
+public final class Mastership {
+    private static final String LEASE = "southbound";
+
+    private final LeaseStore store;
+    private final String holder;
+    private final AtomicLong asked = new AtomicLong();
+    /** How many had asked when {@link #term} was acquired. */
+    private long served;
+
+    private long term;
+
+    public Mastership(LeaseStore store, String holder) {
+        this.store = store;
+        this.holder = holder;
+    }
+
+    /**
+     * A new term.
+     *
+     * @throws dev.trimtab.engine.failure.FailureException if the store does not answer
+     */
+    public long next() {
+        long place = asked.incrementAndGet();
+        synchronized (this) {
+            if (served < place) {
+                long all = asked.get();
+                term = store.acquire(LEASE, holder);
+                served = all;
+            }
+            return term;
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package dev.trimtab.southbound.observe;
+
+import dev.trimtab.southbound.diff.LeafListValues;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.Notation;
+import dev.trimtab.southbound.diff.UserOrder;
+import com.google.common.collect.Iterables;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+import org.opendaylight.yangtools.yang.data.api.schema.MapNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * Compares what a device shows with a configuration, using the model. Another notation of a value, an omitted default and an insignificant
+ * order are no difference. Configuration by others is ignored. Not thread-safe.
+ */
+public final class Comparison {
+    private final TargetSnapshot given;
+    private final PresentTree present;
+    private final Predicate<Match> isShared;
+
+    /** The lists whose order has been compared. */
+    private final Set<Path> ordered = new HashSet<>();
+
+    private final Set<Edit.Put> differences = new LinkedHashSet<>();
+
+    /** How many of the given leaves the device has, with whatever value. */
+    private long kept;
+
+    /** @param isShared whether a leaf-list may have values of others */
+    public Comparison(TargetSnapshot given, PresentTree present, Predicate<Match> isShared) {
+        this.given = given;
+        this.present = present;
+        this.isShared = isShared;
+    }
+
+    /** Compares all that is given at and below a place. */
+    public void add(Path place) {
+        Nodes.at(given, place).forEach(this::compare);
+    }
+
+    /** The edits that would lead the device back. One without a value before is about a node that the device does not show. */
+    public List<Edit.Put> differences() {
+        return List.copyOf(differences);
+    }
+
+    /** Whether these differences leave the device without most of its configuration. After a reset it still has its factory settings. */
+    public boolean losesMost(List<Edit> edits) {
+        long lost = edits.stream()
+                .filter(edit -> edit.before() == null)
+                .flatMap(edit -> Nodes.at(given, edit.path()).stream())
+                .mapToLong(ours -> Nodes.leaves(ours.node()))
+                .sum();
+        return lost > kept;
+    }
+
+    private void compare(Match ours) {
+        Instance at = ours.instance();
+        if (at.path().hasWildcard()) {
+            return;
+        }
+        compareOrder(at);
+        Optional<NormalizedNode> theirs = present.tree().readNode(at.id());
+        SchemaNode schema = at.schema();
+        if (Nodes.isValue(schema)) {
+            kept += theirs.isPresent() ? 1 : 0;
+            if (theirs.isEmpty()
+                    ? !Nodes.isDefault(schema, ours.node())
+                    : !isSame(schema, ours.node(), withoutOthers(ours, theirs.get()))) {
+                add(ours, theirs);
+            }
+        } else if (theirs.isEmpty() && Nodes.isEntity(at)) {
+            add(ours, theirs);
+        } else {
+            Nodes.below(given, at).forEach(this::compare);
+        }
+    }
+
+    private NormalizedNode withoutOthers(Match ours, NormalizedNode theirs) {
+        return isShared.test(ours) ? LeafListValues.common(ours.instance().schema(), theirs, ours.node()) : theirs;
+    }
+
+    private void add(Match ours, Optional<NormalizedNode> theirs) {
+        SchemaNode schema = ours.instance().schema();
+        String before = theirs.map(node -> JsonWriter.text(schema, node)).orElse(null);
+        differences.add(new Edit.Put(ours.instance().path(), JsonWriter.text(schema, ours.node()), before));
+    }
+
+    /** Another order is reported once for the list of an entry. */
+    private void compareOrder(Instance entry) {
+        if (!entry.isEntry() || !entry.schema().orderedByUser() || !ordered.add(Nodes.list(entry.path()))) {
+            return;
+        }
+        YangInstanceIdentifier id = entry.id().coerceParent();
+        MapNode ours = (MapNode) given.read(id).orElseThrow();
+        SchemaNode schema = entry.schema();
+        present.tree()
+                .readNode(id)
+                .filter(theirs -> !isInOrder(ours, (MapNode) theirs))
+                .ifPresent(theirs -> differences.add(new Edit.Put(
+                        Nodes.list(entry.path()), JsonWriter.text(schema, ours), JsonWriter.text(schema, theirs))));
+    }
+
+    /** Whether the entries that both have are in the same order. */
+    private static boolean isInOrder(MapNode ours, MapNode theirs) {
+        return Iterables.elementsEqual(
+                Iterables.filter(ours.asMap().keySet(), key -> theirs.childByArg(key) != null),
+                Iterables.filter(theirs.asMap().keySet(), key -> ours.childByArg(key) != null));
+    }
+
+    public static boolean isSame(SchemaNode schema, NormalizedNode ours, NormalizedNode theirs) {
+        return UserOrder.isSame(ours, theirs)
+                || (schema.kind() == Kind.LEAF
+                        && Notation.isSame(
+                                schema.type().canonical(ours.body()),
+                                schema.type().canonical(theirs.body())));
+    }
+
+    /** The nodes of an earlier configuration, at and below one that is not given any more, that the device has with that very value. */
+    public Stream<Match> leftovers(TargetSnapshot earlier, Match node) {
+        Instance at = node.instance();
+        Optional<NormalizedNode> theirs = present.tree().readNode(at.id());
+        if (theirs.isEmpty() || given.read(at.id()).isPresent() || at.schema().isKey() || Nodes.repeatsKey(node)) {
+            return Stream.empty();
+        }
+        if (theirs.get().equals(node.node())) {
+            return Nodes.isDefault(at.schema(), node.node()) ? Stream.empty() : Stream.of(node);
+        }
+        return node.node() instanceof DataContainerNode
+                ? Nodes.below(earlier, at).stream().flatMap(child -> leftovers(earlier, child))
+                : Stream.empty();
+    }
+}

@@ -1,0 +1,210 @@
+package dev.trimtab.southbound.observe;
+
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.LeafListValues;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.StaleNodes;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.state.Observation;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads a device, and tells drift from what the device itself has made of its configuration and from what others may add. */
+public final class DeviceComparison {
+    private final TargetSnapshot given;
+    private final ConnectionSettings.Drift settings;
+    private final DeviceMemory memory;
+    private final PresentTree present;
+    private final List<Edit> edits = new ArrayList<>();
+    private final List<Edit> additions = new ArrayList<>();
+    private final List<Path> unknown = new ArrayList<>();
+
+    
+
+    private DeviceComparison(BackendContext context, TargetSnapshot given, PresentTree present) {
+        this.given = given;
+        this.settings = context.connection().drift();
+        this.memory = context.memory();
+        this.present = present;
+    }
+
+    /** How much of a device is read, and what the configuration of others means. */
+public enum Scope {
+  /** The top nodes in which we have, or had, something. */
+  OURS,
+  WHOLE,
+  /** All of it, and whatever others have configured is a difference. */
+  EXCLUSIVE
+}
+
+public static Observed of(BackendContext context, TargetSnapshot given, Backend backend, DeviceReads device, Scope scope) {
+  return Observed.of(() -> compare(context, given, backend, device, scope));
+}
+
+private static Observed compare(BackendContext context, TargetSnapshot given, Backend backend, DeviceReads device, Scope scope) throws BackendRefusedException, BackendUnavailableException {
+  List<TargetSnapshot> late = context.lateSets().remembered().stream().filter(one -> one.model().equals(given.model())).toList();
+  List<Path> deleted = context.records().deletions().paths();
+  List<TargetSnapshot> ours =
+                Stream.concat(Stream.of(given), late.stream()).toList();
+        if (Nodes.below(given, Instance.root(given.model())).isEmpty()
+                && Observation.modules(backend).isEmpty()) {
+            backend.read(Path.ROOT); // there is nothing to compare, but it has to answer
+        }
+        PresentTree present = scope == Scope.OURS ? device.all(ours, deleted, given) : device.whole(given);
+if (!present.isUnderstood()) {
+  return new Observed.Unknown(Cause.NOT_UNDERSTOOD, "the backend reports only nodes that the model does not know: it has lost its configuration, or reports it in other terms");
+}
+        Claims claims = context.claimsOn(given);
+        var check = new DeviceComparison(context, given, present);
+        var comparison = new Comparison(
+                given,
+                present,
+                list -> LeafListValues.isShared(list, claims)
+                        && !check.settings.isStrict(list.instance().path()));
+        comparison.add(Path.ROOT);
+        comparison.differences().forEach(check::addDifference);
+        claims.lists().stream()
+                .map(claim -> claim.node().path())
+                .distinct()
+                .flatMap(list -> new OwnedList(given.model(), list, present, backend.readsExactly())
+                        .deletes(member -> claims.winner(member) != null).stream())
+                .filter(other -> Nodes.at(given, other.path()).isEmpty())
+                .forEach(check.edits::add);
+        List<Edit.Delete> kept = KeptNodes.of(context.memory(), new DeviceReads(backend), given);
+        check.edits.addAll(kept);
+        var additions = new Additions(given.model(), ours, present, backend.readsExactly());
+        Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : check.addReturned(deleted, additions);
+List<Edit.Delete> others = scope == Scope.OURS ? List.of() : additions.ofOthersAnywhere(check.memory);
+if (scope == Scope.EXCLUSIVE) {
+            check.addAdditions(others, _ -> true);
+        } else {
+            check.addAdditions(additions.ofOthers(Path.ROOT, check.memory), check.settings::isStrict);
+        }
+        Set<Path> leftovers = check.addLeftovers(comparison, late);
+        leftovers.addAll(check.withoutPasswords(new HashedLeaves(backend.habits(), check.settings)));
+        check.forgetShown();
+        check.edits.removeIf(context::isEnvironment);
+return new Observed.Compared(check.edits,
+                List.of(),
+                leftovers,
+                check.additions,
+                check.unknown,
+                kept.stream().map(Edit::path).collect(Collectors.toSet()),
+                returned, check.orders(),
+                comparison.losesMost(check.edits),
+                others,
+                check.unknown.isEmpty() && !check.hidesPassword() && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty())); }
+
+private boolean hidesPassword() {
+  return memory.paths(DeviceMemory.Kind.HASHED).stream().anyMatch(password -> memory.knows(DeviceMemory.Kind.HASHED, password, null));
+}
+
+/** At a strict path, a node that is back is an addition like any other. */
+private Set<Path> addReturned(List<Path> deleted, Additions added) {
+  Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
+  List<Edit.Delete> returned = ChangedPaths.outermost(deleted).stream()
+     .filter(path -> Nodes.isKnown(given.model(), path) && Nodes.at(given, path).isEmpty() && !settings.isStrict(path) && !ChangedPaths.isWithin(path, differing))
+     .flatMap(path -> added.at(path, true).stream()).toList();
+  edits.addAll(returned);
+  return returned.stream().map(Edit::path).collect(Collectors.toSet());
+}
+
+    private void addDifference(Edit.Put edit) {
+        if (edit.before() == null && (memory.hides(edit.path()) || present.isUnreadable(edit.path()))) {
+            unknown.add(edit.path());
+        } else if (!memory.knows(DeviceMemory.Kind.HASHED, edit.path(), edit.before())) {
+            edits.add(edit);
+        }
+    }
+
+    private void addAdditions(List<Edit.Delete> all, Predicate<Path> isDrift) {
+        Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
+        for (Edit.Delete added : all) {
+            if (!differing.contains(added.path())) {
+                (isDrift.test(added.path()) && !added.path().hasWildcard() ? edits : additions).add(added);
+            }
+        }
+    }
+
+    private Set<Path> addLeftovers(Comparison comparison, List<TargetSnapshot> late) {
+        Set<Path> paths = new HashSet<>();
+        for (TargetSnapshot one : late) {
+            StaleNodes.of(one, given, Path.ROOT).stream()
+                    .flatMap(node -> comparison.leftovers(one, node))
+                    .filter(node -> paths.add(node.instance().path()))
+                    .forEach(node -> edits.add(new Edit.Delete(
+                            node.instance().path(),
+                            JsonWriter.text(node.instance().schema(), node.node()))));
+        }
+        return paths;
+    }
+
+    /** An adopted mask or hash would be written as the password. Only a password of ours that the device showed as it was sent can be adopted.
+     * Takes the others out of added entries, and gives their paths. */
+    private List<Path> withoutPasswords(HashedLeaves hashed) {
+        if (edits.isEmpty()) {
+            return List.of();
+        }
+        PresentTree open = hashed.withoutAny(given.model(), present);
+        edits.replaceAll(edit -> edit instanceof Edit.Delete
+                        && Nodes.isEntity(PathResolver.logged(given.model(), edit.path()))
+                ? new Edit.Delete(
+                        edit.path(), open.json(given.model(), edit.path()).orElse("{}"))
+                : edit);
+        return edits.stream()
+                .filter(edit ->
+                        edit.before() != null && hashed.contains(PathResolver.logged(given.model(), edit.path())))
+                .filter(edit -> edit instanceof Edit.Delete
+                        || HashedLeaves.isMask(String.valueOf(edit.before()))
+                        || !memory.within(edit.path()).isEmpty())
+                .map(Edit::path)
+                .toList();
+    }
+
+    private Map<Path, List<Path>> orders() {
+        return edits.stream()
+                .map(edit -> PathResolver.logged(given.model(), edit.path()))
+                .filter(at -> at.schema().kind() == SchemaNode.Kind.LIST
+                        && at.schema().orderedByUser())
+                .map(at -> Nodes.list(at.path()))
+                .distinct()
+                .collect(Collectors.toMap(
+                        list -> list,
+                        list -> PathResolver.expand(given.model(), list, present.root()).stream()
+                                .map(entry -> entry.instance().path())
+                                .toList()));
+    }
+
+    /** A node that the device shows by now is not hidden, so its loss is drift again. */
+    private void forgetShown() {
+        memory.replace(
+                memory.within(Path.ROOT).stream()
+                        .filter(fact -> fact.digest().isEmpty() && fact.kind() != DeviceMemory.Kind.ADDED)
+                        .filter(fact -> Nodes.at(given, fact.path()).stream()
+                                .anyMatch(ours -> present.tree()
+                                        .readNode(ours.instance().id())
+                                        .isPresent()))
+                        .toList(),
+                List.of());
+    }
+}

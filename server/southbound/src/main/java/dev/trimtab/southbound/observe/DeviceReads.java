@@ -1,0 +1,208 @@
+package dev.trimtab.southbound.observe;
+
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Nodes;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.Backend.Reading;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads a device at one moment, such as while a change is planned, and caches the answers. Not thread-safe. */
+public final class DeviceReads {
+    /** Beyond this many paths in one request, the nodes above them are read. */
+    private static final int PATHS_MAX = 16;
+
+    private final Backend backend;
+    private final Map<Path, List<Reading>> answers = new HashMap<>();
+    private final Map<Path, PresentTree> trees = new HashMap<>();
+
+    /** The answer of {@link #beforeWriting}, and the paths that it covers. */
+private @Nullable PresentTree touched;
+
+private Set<Path> covered = Set.of();
+
+public DeviceReads(Backend backend) {
+        this.backend = backend;
+    }
+
+    /** The device's configuration at a node. It may be more: some devices report an ordered list only with the container around it. */
+    public List<Reading> at(Instance node) throws BackendRefusedException, BackendUnavailableException {
+        List<Reading> answer = read(node.path());
+        return answer.isEmpty() ? read(aroundOrderedLists(node)) : answer;
+    }
+
+    /** The device's configuration at some paths, read with one request. */
+    public PresentTree around(List<Path> paths, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        Path around = paths.getFirst();
+        for (Path path : paths) {
+            while (!around.contains(path)) {
+                around = around.parent();
+            }
+        }
+        return PresentTree.of(intended.model(), at(PathResolver.resolve(intended.model(), around)), intended.root());
+    }
+
+    /** The device's configuration at some places, and perhaps more, in one exchange. */
+    public PresentTree at(List<Path> places, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        LoadedModel model = intended.model();
+        List<Path> paths = readable(model, places.stream());
+        while (!areExact() && paths.size() > PATHS_MAX && depth(paths) > 1) {
+            int deepest = depth(paths);
+            paths = readable(
+                    model, paths.stream().map(path -> path.elements().size() == deepest ? path.parent() : path));
+        }
+        return PresentTree.of(model, paths.isEmpty() ? List.of() : backend.read(paths), intended.root());
+    }
+
+    /** As {@link #at(List, TargetSnapshot)} for places that may not exist. The answer serves later questions too. */
+public PresentTree beforeWriting(List<Path> places, TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
+  List<Path> paths = readable(intended.model(), places.stream());
+  if (touched == null || !paths.stream().allMatch(path -> ChangedPaths.isWithin(path, covered))) {
+    // gNMI fails a Get of several paths if one does not exist.
+    List<Path> asked = paths.size() > 1 && !areExact() ? readable(intended.model(), places.stream().map(Path::parent)) : paths;
+    touched = at(asked, intended);
+    covered = Set.copyOf(asked);
+  }
+  return touched;
+}
+
+private static int depth(List<Path> paths) {
+        return paths.stream().mapToInt(path -> path.elements().size()).max().orElse(0);
+    }
+
+    private List<Path> readable(LoadedModel model, Stream<Path> places) {
+        return ChangedPaths.outermost(places.filter(place -> Nodes.isKnown(model, place))
+                .map(place -> readable(model, place))
+                .toList());
+    }
+
+    /** A whole list has no path. Some gNMI devices have none for an inner container, or for an entry of an ordered list. */
+    private Path readable(LoadedModel model, Path place) {
+        if (place.hasWildcard()) {
+            return readable(model, place.parent());
+        }
+        Instance at = PathResolver.logged(model, place);
+        Kind kind = at.schema().kind();
+        Path around = areExact() ? place : aroundOrderedLists(at);
+        if (!around.equals(place)) {
+            return readable(model, around);
+        }
+        boolean isInner =
+                !areExact() && kind == Kind.CONTAINER && place.elements().size() > 1;
+        return isInner || (kind == Kind.LIST && !at.isEntry()) ? readable(model, place.parent()) : place;
+    }
+
+    /** The device's configuration in all top nodes in which some configurations have something. Each is one request, to bound its size. */
+    public PresentTree all(List<TargetSnapshot> configurations, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        return all(configurations, List.of(), intended); }
+
+/** The same, and in the top nodes of some paths. */
+PresentTree all(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
+List<Reading> readings = new ArrayList<>();
+Stream<Path> ours = configurations.stream().filter(one -> one.model().equals(intended.model())).flatMap(DeviceReads::tops);
+Stream<Path> others = more.stream().map(path -> Path.of(path.elements().getFirst())).distinct().filter(top -> Nodes.isKnown(intended.model(), top))
+   .map(top -> top.elements().getFirst().keys().isEmpty() ? top : Path.ROOT);
+for (Path top : ChangedPaths.outermost(Stream.concat(ours, others).toList())) {
+            readings.addAll(read(top));
+        }
+        return PresentTree.of(intended.model(), readings, intended.root());
+    }
+
+    /** All that the device has configured, in one request. */
+    public PresentTree whole(TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
+        return PresentTree.of(intended.model(), read(Path.ROOT), intended.root());
+    }
+
+    /** The containers at the top that have something; the root where there are lists, which have no path of their own. */
+    private static Stream<Path> tops(TargetSnapshot configuration) {
+        List<Match> top = Nodes.below(configuration, Instance.root(configuration.model()));
+        return top.stream().allMatch(one -> one.instance().schema().kind() == Kind.CONTAINER)
+                ? top.stream().map(one -> one.instance().path())
+                : Stream.of(Path.ROOT);
+    }
+
+    /** See {@link Backend#readsExactly}. */
+    public boolean areExact() {
+        return backend.readsExactly();
+    }
+
+    /** Whether the device has something that cannot be decoded, and that may be this node. */
+    public boolean isUnreadable(Instance node, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        return PresentTree.of(intended.model(), at(node), intended.root()).isUnreadable(node.path());
+    }
+
+    /** Whether the device has a node. */
+    public boolean has(Instance node, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        return PresentTree.of(intended.model(), at(node), intended.root())
+                .tree()
+                .readNode(node.id())
+                .isPresent();
+    }
+
+    /** Whether the device shows other entries of an entry's list, or anything beside a container. It would then show the node, if it had it. */
+    public boolean showsSiblings(Instance node, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        Path parent = node.path().parent();
+        PresentTree present = PresentTree.of(intended.model(), at(PathResolver.logged(intended.model(), parent)), null);
+        return present.tree().readNode(node.id().coerceParent()).isPresent();
+    }
+
+    /** A tree with all that the device has of an ordered list; empty if it does not tell. */
+    public Optional<PresentTree> ofList(Instance list, TargetSnapshot intended) throws BackendUnavailableException {
+        Path around = aroundOrderedLists(list);
+if (ChangedPaths.isWithin(around, covered)) { return Optional.ofNullable(touched); }
+        try {
+            if (!trees.containsKey(around)) {
+                trees.put(around, PresentTree.of(intended.model(), read(around), intended.root()));
+            }
+            return Optional.ofNullable(trees.get(around));
+        } catch (BackendRefusedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private List<Reading> read(Path path) throws BackendRefusedException, BackendUnavailableException {
+        List<Reading> answer = answers.get(path);
+        if (answer == null) {
+            answer = backend.read(path);
+            answers.put(path, answer);
+        }
+        return answer;
+    }
+
+    /** The parent of the outermost ordered list that a node is in; the node itself if there is none. */
+    private static Path aroundOrderedLists(Instance node) {
+        Path around = node.path();
+        SchemaNode schema = node.schema();
+        for (Path path = node.path(); !path.isRoot(); path = path.parent()) {
+            if (schema.kind() == Kind.LIST && schema.orderedByUser()) {
+                around = path.parent();
+            }
+            schema = requireNonNull(schema.parent());
+        }
+        return around;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.trimtab.southbound.observe;
+
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.model.Path;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Leaves;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.Existence;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.Value;
+import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.Backend;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.opendaylight.yangtools.yang.model.api.EffectiveStatementEquivalent;
+import org.opendaylight.yangtools.yang.model.api.TypeDefinition;
+import org.opendaylight.yangtools.yang.model.api.meta.DeclaredStatement;
+
+/** The leaves that a device may store in another form than it was sent: secrets, and those that the model, the profile or a setting marks. */
+public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift settings) {
+    private static final String CRYPT_HASH = "urn:ietf:params:xml:ns:yang:iana-crypt-hash";
+    private static final String OPENCONFIG_MARK = "openconfig-hashed-value";
+
+    private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
+    private static final Pattern MASK = Pattern.compile(
+            "(?i)\"([*#]+|x{4,}|[<(\\[$](removed|hidden|redacted|masked|secret|sensitive|encrypted)[>)\\]$]|redacted|.*SECRET-DATA.*|)\"");
+
+    /** Whether a value, as JSON, is what devices show in place of any password. */
+    public static boolean isMask(String json) {
+        return MASK.matcher(json).matches();
+    }
+
+    /** Whether a value can be a hash. A text without a digit is some device's mask. */
+    public static boolean mayBeHash(String json) {
+        return !isMask(json) && json.chars().anyMatch(Character::isDigit);
+    }
+
+    /** Whether a leaf beside a password holds its hash, as far as its name tells. */
+public static boolean namesHash(Path leaf) { return leaf.elements().getLast().name().matches(".*(hash|crypt).*"); }
+
+public boolean contains(Instance at) {
+        SchemaNode leaf = at.schema();
+        return Nodes.isValue(leaf)
+                && (leaf.isSecret()
+                        || habits.hashes().test(leaf)
+                        || settings.isHashed(at.path())
+                        || (leaf.kind() != SchemaNode.Kind.ANYDATA && isCryptHash(leaf.type()))
+                        || hasOpenConfigMark(leaf));
+    }
+
+    /** A device's configuration for an import. A mask in place of a password would later be written as the password. */
+    public PresentTree withoutMasks(LoadedModel model, PresentTree present) {
+        return without(model, present, value -> value instanceof Value.Text(String text) && isMask('"' + text + '"'));
+    }
+
+    /** The same without any of these leaves, since no list has every mask. */
+    public PresentTree withoutAny(LoadedModel model, PresentTree present) {
+        return without(model, present, _ -> true);
+    }
+
+    private PresentTree without(LoadedModel model, PresentTree present, Predicate<Value> isLeftOut) {
+        var draft = new TreeDraft(present.tree().newModification());
+        List<Violation> foreign = new ArrayList<>(present.foreign());
+        Leaves.walk(
+                Instance.root(model),
+                present.root(),
+                CONFIGURED,
+                Visibility.ALL,
+                Existence.STORED,
+                (path, leaf, value) -> {
+                    if (leaf.kind() == SchemaNode.Kind.LEAF && isLeftOut.test(value) && !path.hasWildcard()) {
+                        Instance at = PathResolver.logged(model, path);
+                        if (contains(at)) {
+                            TreeEdits.delete(draft, at);
+                            foreign.add(new Violation(
+                                    path, "masked", null, "the device shows a mask, and not the value", null));
+                        }
+                    }
+                });
+        return new PresentTree(TreeEdits.after(draft.finish()), foreign);
+    }
+
+    /** Source: RFC 7317, section 5. */
+    private static boolean isCryptHash(LeafType type) {
+        for (TypeDefinition<?> step = type.definition(); step != null; step = step.getBaseType()) {
+            if (step.getQName().getNamespace().toString().equals(CRYPT_HASH)) {
+                return true;
+            }
+        }
+        return type.members().stream().anyMatch(HashedLeaves::isCryptHash);
+    }
+
+    private static boolean hasOpenConfigMark(SchemaNode leaf) {
+        DeclaredStatement<?> declared = leaf.effective() instanceof EffectiveStatementEquivalent<?> equivalent
+                ? equivalent.asEffectiveStatement().getDeclared()
+                : null;
+        return declared != null
+                && declared.declaredSubstatements().stream()
+                        .map(each -> each.statementDefinition().getStatementName())
+                        .anyMatch(name -> name.getLocalName().equals(OPENCONFIG_MARK));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.trimtab.southbound.observe;
+
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.engine.tree.Edit;
+import java.util.List;
+import java.util.Map;
+import dev.trimtab.model.Path;
+import java.util.Set;
+import java.util.stream.Stream;
+/** The result of comparing a backend with a configuration: same, differs, or unknown. */
+public sealed interface Observed {
+    /** The backend could not be compared. */
+    record Unknown(Cause cause, String reason) implements Observed {
+public static final Unknown UNCOMPARED = new Unknown(Cause.UNCOMPARED, "the device has not been compared since the last change");
+}
+
+    /**
+     * The backend was read.
+     *
+     * @param edits what would lead it back to the configuration
+     * @param unfit differences at an adapter's systems that the model cannot hold
+     * @param leftovers the paths of the edits that are never adopted: what a late Set has left, and the masks and hashes of passwords
+     * @param additions what others have added inside our entries and ordered lists, where that is no drift
+     * @param unknown the nodes that the device does not show, or whose values cannot be read
+     * @param kept the paths of the edits for nodes that the device has kept although it confirmed their delete
+     * @param returned the paths of the edits for deleted nodes that are back. Only a request deletes them again
+     * @param orders the device's entries of each ordered list that one of the edits is about
+     * @param hasLostMost whether it lacks most of the configuration, as after a reset
+     * @param others all that others have configured; only if it was read whole
+     * @param isConclusive false if it may differ where nothing shows, as in a password that it never returns
+     
+     */
+    record Compared(List<Edit> edits, List<Edit> unfit, Set<Path> leftovers, List<Edit> additions, List<Path> unknown, Set<Path> kept, Set<Path> returned,
+            Map<Path, List<Path>> orders, boolean hasLostMost, List<Edit.Delete> others, boolean isConclusive) implements Observed {
+        public Stream<Edit> differences() { return Stream.concat(edits.stream(), unfit.stream()); }
+
+        /** The differences that a correction overwrites. */
+        public List<Edit> correctable(boolean isRequested) {
+            return differences().filter(edit -> isRequested || !returned.contains(edit.path())).toList();
+        }
+    }
+
+    /** A comparison whose failure is a result too. */
+    static Observed of(Read<Observed> comparison) {
+        try {
+            return comparison.get();
+        } catch (BackendRefusedException e) {
+            return new Unknown(Cause.UNREADABLE, "the backend does not tell what it has: " + e.getMessage());
+        } catch (BackendUnavailableException e) {
+            return new Unknown(Cause.NO_ANSWER, "the backend could not be compared: " + e.getMessage());
+        }
+    }
+}

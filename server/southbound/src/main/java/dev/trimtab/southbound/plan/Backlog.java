@@ -1,0 +1,187 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.feed.Change;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes of one target that its backend has not confirmed, and the signals its reconciler waits for.
+ *
+ * <p>Bounded: beyond {@value #CHANGES_MAX} changes the paths are forgotten, and the configurations are compared. Thread-safe.
+ */
+public final class Backlog {
+    private static final int CHANGES_MAX = 1000;
+
+    private final List<Step> steps = new ArrayList<>();
+    /** The configurations after the steps, for a backend that gets each transaction. A few are kept until that is known. */
+    private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
+
+    private int snapshotsMax = 8;
+    /** The configuration after the last step; null while there are no steps. */
+    private @Nullable TargetSnapshot newest;
+    /** Revision of the newest change whose paths were forgotten or missed; null while there is none. */
+    private @Nullable Revision forgotten;
+
+    /** How often the whole configuration was asked for. */
+    private long asked;
+    /** The value of {@link #asked} at the last {@link #waiting}, and at the last confirmation. */
+    private long seen;
+
+    private long answered;
+
+    /** The last request of a user, with its value of {@link #asked}. */
+private @Nullable Principal requester;
+
+private long requested;
+
+private boolean signalled;
+    private boolean closed;
+
+    /**
+     * One change, without its trees and its content, of which many would fill the heap while a backend is away.
+     *
+     * @param touched paths of its edits
+     */
+    public record Step(Revision revision, long transaction, List<Path> touched) {
+        private boolean isWithin(Set<Path> places) {
+            return !touched.isEmpty() && touched.stream().allMatch(path -> ChangedPaths.isWithin(path, places));
+        }
+    }
+
+    /**
+     * The changes that wait to be sent.
+     *
+     * @param newest where the steps lead; null if there are none
+     * @param incomplete whether there were changes whose paths are not known
+     * @param whole whether the backend is to get the whole configuration
+ * @param requester who has asked for that; null if the server has
+     */
+    public record Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole, @Nullable Principal requester) {
+        /** Without the steps that come after a configuration. */
+        public Waiting upTo(TargetSnapshot last) {
+            return new Waiting(
+                    steps.stream()
+                            .filter(step -> step.revision().compareTo(last.revision()) <= 0)
+                            .toList(),
+                    last,
+                    incomplete,
+                    whole, requester);
+        }
+    }
+
+    /**
+     * The revisions of which something is known to be left at {@code sent}: later changes did not overwrite all of them. Of what came before
+     * a change whose paths are not here, that is not known.
+     */
+    public synchronized List<Revision> carriedBy(Revision sent) {
+        List<Revision> carried = new ArrayList<>();
+        Set<Path> later = new HashSet<>();
+        long next = sent.value();
+        for (Step step : steps.reversed()) {
+            if (step.revision().value() == next) {
+                if (!step.isWithin(later)) {
+                    carried.add(step.revision());
+                }
+                later.addAll(step.touched());
+                next--;
+            }
+        }
+        return carried;
+    }
+
+    public synchronized void add(Change change) {
+        newest = change.view().snapshot();
+        if (steps.size() < CHANGES_MAX) {
+            List<Path> touched = change.edits().stream().map(Edit::path).toList();
+            steps.add(new Step(newest.revision(), change.transaction(), touched));
+            if (snapshots.size() < snapshotsMax) {
+                snapshots.put(newest.revision(), newest);
+            }
+        } else {
+            forgotten = newest.revision();
+        }
+        signal();
+    }
+
+    /** Sets whether the backend gets each transaction by itself. */
+    public synchronized void keepSnapshots(boolean isWanted) {
+        snapshotsMax = isWanted ? CHANGES_MAX : 0;
+        if (!isWanted) {
+            snapshots.clear();
+        }
+    }
+
+    /** The configuration after the first step that leads to {@code least} or beyond, if it is kept. */
+    public synchronized Optional<TargetSnapshot> first(Revision least) {
+        return Optional.ofNullable(snapshots.ceilingEntry(least)).map(Map.Entry::getValue);
+    }
+
+    /** The paths of the changes up to {@code newest} are unknown. */
+    public synchronized void missed(Revision newest) {
+        forgotten = forgotten == null || forgotten.compareTo(newest) < 0 ? newest : forgotten;
+    }
+
+    /** Requests that the backend gets the whole configuration. */
+    public synchronized void correct() { asked++; signal(); }
+
+/** The same for a user. */
+public synchronized void correct(Principal user) { correct(); requester = user; requested = asked; }
+
+    public synchronized void signal() {
+        signalled = true;
+        notifyAll();
+    }
+
+    public synchronized void close() {
+        closed = true;
+        notifyAll();
+    }
+
+    public synchronized boolean isClosed() {
+        return closed;
+    }
+
+    public synchronized Waiting waiting() {
+        seen = asked;
+        return new Waiting(List.copyOf(steps), newest, forgotten != null, asked > answered, requested > answered ? requester : null);
+    }
+
+    /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */
+    public synchronized void resent() {
+        answered = seen;
+    }
+
+    /** Drops what was confirmed: every change up to {@code revision}; what came since {@link #waiting} was asked still waits. */
+    public synchronized void confirmed(Revision revision) {
+        answered = seen;
+        snapshots.headMap(revision, true).clear();
+        steps.removeIf(step -> step.revision().compareTo(revision) <= 0);
+        newest = steps.isEmpty() ? null : newest;
+        if (forgotten != null && forgotten.compareTo(revision) <= 0) {
+            forgotten = null;
+        }
+    }
+
+    /** Returns after a signal, or after {@code millis}; false when closed. */
+    @SuppressWarnings("WaitNotInLoop") // a time limit is one of the reasons to return
+    public synchronized boolean await(long millis) throws InterruptedException {
+        if (!signalled && !closed) {
+            wait(millis);
+        }
+        signalled = false;
+        return !closed;
+    }
+}

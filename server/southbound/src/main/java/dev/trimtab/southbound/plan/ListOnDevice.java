@@ -1,0 +1,141 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.diff.Updates;
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Violation;
+import dev.trimtab.southbound.backend.BackendChange.Update;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.opendaylight.yangtools.yang.data.api.schema.DataContainerNode;
+
+/** An ordered list as a shared device has it. A change cannot move an entry: it is deleted and appended. */
+final class ListOnDevice {
+    private final LoadedModel model;
+    private final Path list;
+    private final PresentTree present;
+    private final Map<Path, Match> entries = new LinkedHashMap<>();
+
+    ListOnDevice(LoadedModel model, Path list, PresentTree present) {
+        this.model = model;
+        this.list = list;
+        this.present = present;
+        PathResolver.expand(model, list, present.root())
+                .forEach(entry -> entries.put(entry.instance().path(), entry));
+    }
+
+    static BackendRefusedException cannotMove(Path list, String reason) {
+        return new BackendRefusedException(
+                "the order of " + list + " cannot be changed: " + reason
+                        + ", so moving them could delete what others have configured. Change the order on the device, or delete your"
+                        + " entries in one transaction and add them in the next, which puts them last. If nobody else configures the device, set connection/exclusive");
+    }
+
+    boolean has(Path entry) {
+        return entries.containsKey(entry);
+    }
+
+    Set<Path> paths() {
+        return entries.keySet();
+    }
+
+    /** The entries that are configuration, and no mere state. */
+    List<Match> configured(boolean isExact) {
+        return entries.values().stream()
+                .filter(entry -> present.configures(entry.instance(), isExact))
+                .toList();
+    }
+
+    /** How many of the first entries the device has in this order, ignoring other entries between them and those that are deleted. */
+    int inPlace(List<Match> wanted, Set<Path> deleted) {
+        int count = 0;
+        for (Path entry : entries.keySet()) {
+            if (count < wanted.size()
+                    && wanted.get(count).instance().path().equals(entry)
+                    && !deleted.contains(entry)) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /**
+     * An entry of others as it is appended again.
+     *
+     * @param deletes of the change; some may be of our values in it
+     * @throws BackendRefusedException if it could not be written as it is
+     */
+    Match copy(Match entry, Set<Path> deletes) throws BackendRefusedException {
+        Instance at = entry.instance();
+        requireKnown(at.path());
+        if (at.path().hasWildcard() || at.schema().hasSecrets()) {
+            throw cannotMove(list, at.path() + " cannot be written again as the device has it");
+        }
+        List<Edit> inside = deletes.stream()
+                .filter(at.path()::contains)
+                .<Edit>map(path -> new Edit.Delete(path, ""))
+                .toList();
+        return inside.isEmpty()
+                ? entry
+                : new Match(
+                        at,
+                        TreeEdits.applied(present.tree(), model, inside)
+                                .readNode(at.id())
+                                .orElseThrow());
+    }
+
+    private void requireKnown(Path entry) throws BackendRefusedException {
+        for (Violation unknown : present.foreign()) {
+            if (entry.contains(unknown.path())) {
+                throw cannotMove(list, "the model does not know " + unknown.path() + " in its entries");
+            }
+        }
+    }
+
+    /**
+     * The updates that put back what others have configured in an entry.
+     *
+     * @param ours all that this server may have sent, or is sending
+     * @param unwanted the nodes of others that are deleted
+     * @throws BackendRefusedException if the entry has nodes that the model does not know
+     */
+    List<Update> ofOthers(Path entry, List<TargetSnapshot> ours, Set<Path> unwanted) throws BackendRefusedException {
+        requireKnown(entry);
+        List<Update> updates = new ArrayList<>();
+        collect(requireNonNull(entries.get(entry)), ours, unwanted, updates);
+        return updates;
+    }
+
+    private void collect(Match node, List<TargetSnapshot> ours, Set<Path> unwanted, List<Update> updates) {
+        Instance at = node.instance();
+        SchemaNode schema = at.schema();
+        if (!schema.config() || unwanted.contains(at.path())) {
+            return;
+        }
+        boolean isOurs = ours.stream().anyMatch(one -> !Nodes.at(one, at.path()).isEmpty());
+        boolean holdsOthers =
+                node.node() instanceof DataContainerNode && (isOurs || !(at.isEntry() || schema.presence()));
+        if (holdsOthers) {
+            PathResolver.expand(model, at.path().child(PathElement.ANY), present.root())
+                    .forEach(child -> collect(child, ours, unwanted, updates));
+        } else if (!isOurs && !Nodes.isDefault(schema, node.node())) {
+            updates.add(Updates.of(at, node.node()));
+        }
+    }
+}

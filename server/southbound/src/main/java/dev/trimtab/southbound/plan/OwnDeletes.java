@@ -1,0 +1,202 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.StaleNodes;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.SchemaNode.Kind;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.LeftBehind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+
+/**
+ * The deletes that take out of a backend what this server has set there, and nothing that others have.
+ *
+ * <p>A list entry goes as a whole if nobody else has configured anything in it. Otherwise only what is ours goes, but for the
+ * mandatory leaves: a device would refuse the entry without them.
+ */
+public final class OwnDeletes {
+    private final DeviceReads device;
+    private final Basis basis;
+    private final List<TargetSnapshot> from;
+    private final TargetSnapshot intended;
+    private final SharedLeafLists leafLists;
+    /** The nodes that others had put there first, and all above them. */
+    private final Set<Path> prior = new HashSet<>();
+
+    private final List<Match> rests = new ArrayList<>();
+    private final Set<Path> paths = new LinkedHashSet<>();
+    private final Map<Path, LeftBehind> leftBehind = new LinkedHashMap<>();
+
+    /** @param from every configuration of which the backend may have something */
+    OwnDeletes(
+            DeviceReads device,
+            Basis basis,
+            List<TargetSnapshot> from,
+            TargetSnapshot intended,
+            SharedLeafLists leafLists,
+            Set<NodeKey> released) {
+        released.forEach(node -> Stream.iterate(node.path(), path -> !path.isRoot(), Path::parent)
+                .forEach(prior::add));
+        this.leafLists = leafLists;
+        this.device = device;
+        this.basis = basis;
+        this.from = from;
+        this.intended = intended;
+    }
+
+    List<Path> paths() {
+        return paths.stream().map(this::withItsCase).distinct().toList();
+    }
+
+    /** A container in a case that gives way to another goes as a whole. Emptied, it keeps some devices from taking the other case. */
+    private Path withItsCase(Path deleted) {
+        if (deleted.isRoot() || !Nodes.isKnown(intended.model(), deleted)) {
+            return deleted;
+        }
+        Path outermost = deleted;
+        SchemaNode schema =
+                PathResolver.logged(intended.model(), deleted).schema().parent();
+        for (Path path = deleted.parent(); schema != null && schema.kind() == Kind.CONTAINER; path = path.parent()) {
+            if (!schema.choices().isEmpty() && givesWay(path)) {
+                outermost = path;
+            }
+            schema = schema.parent();
+        }
+        return outermost;
+    }
+
+    private boolean givesWay(Path container) {
+        return Nodes.otherCases(intended.model(), PathResolver.logged(intended.model(), container)).stream()
+                .map(Instance::path)
+                .anyMatch(other -> !Nodes.at(intended, other).isEmpty()
+                        || prior.stream().anyMatch(path -> Nodes.isWithin(path, other)));
+    }
+
+    /** The values of others in the leaf-lists among the {@link #paths}, which have to be written again. */
+    List<Match> rests() {
+        return List.copyOf(rests);
+    }
+
+    /** The outermost nodes that stay, because others use them or the device does not show them. */
+    Map<Path, LeftBehind> leftBehind() {
+        return Collections.unmodifiableMap(leftBehind);
+    }
+
+    /** Adds what has to go at {@code place} before the intended configuration is merged into the backend's. */
+    void add(Path place) throws BackendUnavailableException {
+        for (TargetSnapshot before : from) {
+            for (Match node : StaleNodes.of(before, intended, place)) {
+                if (Nodes.isKnown(intended.model(), node.instance().path()) || isThere(node)) {
+                    add(before, node, null);
+                }
+            }
+        }
+    }
+
+    /** Whether the backend has a node that the target's present model does not know; it may not know it either. */
+    private boolean isThere(Match node) throws BackendUnavailableException {
+        try {
+            return !device.at(node.instance()).isEmpty();
+        } catch (BackendRefusedException e) {
+            return false;
+        }
+    }
+
+    /** Why an entry that is not ours alone stays; empty if the device is known to lack it. What it does not show is unknown. */
+    private Optional<LeftBehind> whyItStays(Instance entry, TargetSnapshot before) throws BackendUnavailableException {
+        try {
+            if (device.has(entry, before)) {
+                return Optional.of(LeftBehind.SHARED);
+            }
+            boolean hasArrived = basis.confirmed()
+                    .filter(one -> !Nodes.at(one, entry.path()).isEmpty())
+                    .isPresent();
+            return basis.memory().hides(entry.path())
+                            || device.isUnreadable(entry, before)
+                            || (hasArrived && !device.showsSiblings(entry, before))
+                    ? Optional.of(LeftBehind.NOT_SHOWN)
+                    : Optional.empty();
+        } catch (BackendRefusedException e) {
+            return Optional.of(LeftBehind.SHARED);
+        }
+    }
+
+    /** @param others whether somebody else uses a node; null where the backend was not asked yet */
+    private void add(TargetSnapshot before, Match node, @Nullable Predicate<Path> others)
+            throws BackendUnavailableException {
+        Instance at = node.instance();
+        Path path = at.path();
+        if (path.hasWildcard()) {
+            return; // a key whose value is "*" would name every entry
+        }
+        if (Nodes.isValue(at.schema())) {
+            boolean isNeeded = others != null
+                    && at.schema().mandatory()
+                    && at.schema().choices().isEmpty();
+            boolean isTheirs = prior.contains(path) && !(node.node() instanceof LeafSetNode<?>);
+            if (!isNeeded
+                    && !isTheirs
+                    && !at.schema().isKey()
+                    && !Nodes.repeatsKey(node)
+                    && !leafLists.isInPlace(path)
+                    && paths.add(path)
+                    && mayLoseValuesOfOthers(node, others)) {
+                leafLists.rest(at, before.model()).ifPresent(rest -> rests.add(new Match(at, rest)));
+            }
+            return;
+        }
+        Predicate<Path> used = others;
+        if (Nodes.isEntity(at)) {
+            used = others == null
+                    ? ForeignConfig.in(at, before, from, device, basis.memory()).or(prior::contains)
+                    : others;
+            if (!used.test(path) || isOursInHiddenEntry(before, at)) {
+                paths.add(path);
+                return;
+            }
+            if (others == null && !prior.contains(path)) {
+                whyItStays(at, before).ifPresent(why -> leftBehind.put(path, why));
+            }
+        }
+        for (Match child : Nodes.below(before, at)) {
+            add(before, child, used);
+        }
+    }
+
+    /** A hidden entry loses our values. Mandatory ones, such as a user's SSH key, can only go with the inner entry that has them. */
+    private boolean isOursInHiddenEntry(TargetSnapshot before, Instance inner) {
+        return !prior.contains(inner.path())
+                && Stream.iterate(inner.path().parent(), path -> !path.isRoot(), Path::parent)
+                        .anyMatch(path -> leftBehind.get(path) == LeftBehind.NOT_SHOWN)
+                && Nodes.below(before, inner).stream()
+                        .map(child -> child.instance().schema())
+                        .anyMatch(schema -> schema.mandatory() && !schema.isKey());
+    }
+
+    private boolean mayLoseValuesOfOthers(Match node, @Nullable Predicate<Path> others) {
+        Path path = node.instance().path();
+        return node.node() instanceof LeafSetNode<?>
+                && Nodes.at(intended, path).isEmpty()
+                && (others == null || others.test(path));
+    }
+}

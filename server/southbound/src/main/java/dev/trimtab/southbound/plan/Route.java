@@ -1,0 +1,55 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.diff.Difference;
+import java.util.List;
+import java.util.Map;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.diff.StaleNodes;
+import java.util.stream.Stream;
+import dev.trimtab.core.target.TargetSnapshot;
+import java.util.TreeMap;
+/**
+ * The two ends of a change.
+ *
+ * @param from the configurations of which the backend may have something, the oldest first
+ * @param touched the paths of every edit from one of them to {@code to}
+ * @param isWhole whether all of {@code to} is sent, since the backend may have lost any of it
+ */
+public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> touched, boolean isWhole) {
+    /** @param trustsConfirmed whether a backend that was not compared in this session counts as having what it confirmed last */
+    public static Route of(Goal goal, BackendContext context, boolean trustsConfirmed) {
+        TargetSnapshot applied = goal.known().applied();
+        TargetSnapshot to = goal.to();
+        if (applied != null && goal.followsSteps()) {
+            List<Path> touched = goal.steps().stream().filter(step -> step.revision().compareTo(applied.revision()) > 0).flatMap(step -> step.touched().stream()).toList();
+            return new Route(List.of(applied), to, touched, false);
+        }
+        boolean hasBase = applied != null || (trustsConfirmed && context.sent().confirmed().isPresent());
+        List<TargetSnapshot> from = distinct(applied == null ? context.sent().snapshots() : List.of(applied), context.lateSets().due(goal.now()));
+        return goal.waiting().whole() || !hasBase || !haveModel(from, to) ? whole(to, context) : between(from, to);
+    }
+
+    public static Route whole(TargetSnapshot to, BackendContext context) { return new Route(allSent(context), to, List.of(Path.ROOT), true); }
+
+    public static Route between(List<TargetSnapshot> from, TargetSnapshot to) {
+        return haveModel(from, to) ? new Route(from, to, from.stream().flatMap(one -> Difference.paths(one, to).stream()).toList(), false) : new Route(from, to, List.of(Path.ROOT), true);
+    }
+
+    /** The outermost nodes that only its start has. */
+public List<Path> removed() {
+  return from.stream().flatMap(one -> StaleNodes.of(one, to, Path.ROOT).stream()).map(node -> node.instance().path()).filter(path -> Nodes.at(to, path).isEmpty()).distinct().toList();
+}
+
+static List<TargetSnapshot> allSent(BackendContext context) { return distinct(context.sent().snapshots(), context.lateSets().remembered()); }
+
+    private static boolean haveModel(List<TargetSnapshot> from, TargetSnapshot to) { return from.stream().allMatch(one -> one.model().equals(to.model())); }
+
+    private static List<TargetSnapshot> distinct(List<TargetSnapshot> some, List<TargetSnapshot> more) {
+        Map<Revision, TargetSnapshot> all = new TreeMap<>();
+        Stream.concat(some.stream(), more.stream()).forEach(one -> all.putIfAbsent(one.revision(), one));
+        return List.copyOf(all.values());
+    }
+}

@@ -1,0 +1,225 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.Notation;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.PriorPositions;
+import dev.trimtab.southbound.diff.UserOrder;
+import static dev.trimtab.southbound.diff.LeafListValues.isShared;
+import static dev.trimtab.southbound.diff.LeafListValues.sent;
+import static dev.trimtab.southbound.diff.LeafListValues.text;
+import static dev.trimtab.southbound.diff.LeafListValues.texts;
+import static dev.trimtab.southbound.diff.LeafListValues.values;
+import static dev.trimtab.southbound.diff.LeafListValues.without;
+import static java.util.Objects.requireNonNull;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.records.PriorPositions.Position;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
+/**
+ * Keeps the values that others have put into leaf-lists of a shared device. A change writes a leaf-list only as a whole, so theirs are read and
+ * sent with ours. A leaf-list in which a person has a value is sent as it is. Not thread-safe.
+ */
+public final class SharedLeafLists {
+    private final DeviceReads device;
+    private final List<TargetSnapshot> from;
+    private final Basis basis;
+    private final PriorPositions positions;
+    private final SetMultimap<Path, String> prior = HashMultimap.create();
+    private final Set<Path> inPlace = new HashSet<>();
+
+    /**
+     * @param from every configuration of which the device may have something
+     * @param released the nodes in those that others had put there first
+     */
+    SharedLeafLists(
+            DeviceReads device,
+            List<TargetSnapshot> from,
+            Set<NodeKey> released,
+            Basis basis,
+            PriorPositions positions) {
+        released.forEach(node -> node.value().ifPresent(value -> prior.put(node.path(), Notation.plain(value))));
+        this.device = device;
+        this.from = from;
+        this.basis = basis;
+        this.positions = positions;
+    }
+
+    /**
+     * A configuration with the values of others in its shared leaf-lists at some places.
+     *
+     * @throws BackendRefusedException if one of them has changed, and the device cannot be read
+     */
+    TargetSnapshot addTo(TargetSnapshot intended, List<Path> places)
+            throws BackendRefusedException, BackendUnavailableException {
+        Claims claims = basis.claims();
+        List<Edit> edits = new ArrayList<>();
+        for (Path place : places) {
+            List<Match> lists = claims.within(place)
+                    .filter(claim -> claim.node().value().isPresent())
+                    .map(claim -> claim.node().path())
+                    .distinct()
+                    .filter(list -> !basis.isStrict(list))
+                    .flatMap(list -> Nodes.at(intended, list).stream())
+                    .filter(list -> isShared(list, claims))
+                    .toList();
+            Optional<PresentTree> present = lists.isEmpty() ? Optional.empty() : read(lists, intended);
+            for (Match list : lists) {
+                Optional<NormalizedNode> theirs = present.flatMap(
+                        tree -> tree.tree().readNode(list.instance().id()));
+                if (theirs.isPresent()) {
+                    edits.add(merged(list, theirs.get()));
+                }
+            }
+        }
+        return Nodes.edited(intended, edits);
+    }
+
+    /** One question for all of them. Empty if the device does not tell, and was sent the same values before. */
+    private Optional<PresentTree> read(List<Match> lists, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+
+        try {
+            return Optional.of(device.around(
+                    lists.stream().map(list -> list.instance().path()).toList(), intended));
+        } catch (BackendRefusedException e) {
+            for (Match list : lists) {
+                if (from.stream()
+                        .flatMap(one -> Nodes.at(one, list.instance().path()).stream())
+                        .noneMatch(sent -> sent.node().equals(list.node()))) {
+                    throw new BackendRefusedException("the values of "
+                            + list.instance().path()
+                            + " cannot be changed: the device does not tell which others it has (" + e.getMessage()
+                            + "). Set connection/exclusive if nobody else configures the device");
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** The values of others keep their positions. Ours take the other positions, in our order. A new one goes before its successor, or last. */
+    private Edit merged(Match ours, NormalizedNode theirs) throws BackendRefusedException {
+        Instance at = ours.instance();
+        Set<String> sent = ours(at);
+        Set<String> wanted = texts(at.schema(), ours.node()).collect(Collectors.toSet());
+        Set<String> present = texts(at.schema(), theirs).collect(Collectors.toSet());
+        Iterator<?> next = values(ours.node()).iterator();
+        List<Object> all = new ArrayList<>();
+        values(theirs).forEach(value -> {
+            String text = text(at.schema(), value);
+            if (wanted.contains(text) && next.hasNext()) {
+                do {
+                    all.add(next.next());
+                } while (next.hasNext() && !present.contains(text(at.schema(), all.getLast())));
+            } else if (!sent.contains(text)) {
+                all.add(value);
+            }
+        });
+        next.forEachRemaining(all::add);
+        noteLeaving(at, theirs, wanted);
+        NormalizedNode node = LeafLists.node(
+                at.schema(), at.schema().orderedByUser() ? withReturning(at, all, wanted, present) : all);
+        if (UserOrder.isSame(node, theirs)) {
+            inPlace.add(at.path());
+        }
+        return new Edit.Put(at.path(), JsonWriter.text(at.schema(), node), null);
+    }
+
+    /** Moves the values that return to where they stood among those of others. */
+    private List<Object> withReturning(Instance list, List<Object> all, Set<String> wanted, Set<String> present)
+            throws BackendRefusedException {
+        Map<NodeKey, Object> values = new LinkedHashMap<>();
+        Map<NodeKey, Position> returning = new HashMap<>();
+        List<NodeKey> ours = new ArrayList<>();
+        List<NodeKey> others = new ArrayList<>();
+        List<NodeKey> onDevice = new ArrayList<>();
+        for (Object value : all) {
+            NodeKey key = key(list, value);
+            String text = text(list.schema(), value);
+            values.put(key, value);
+            (wanted.contains(text) ? ours : others).add(key);
+            if (present.contains(text)) {
+                onDevice.add(key);
+                positions.forget(key);
+            } else {
+                positions.of(key).ifPresent(position -> returning.put(key, position));
+            }
+        }
+        return returning.isEmpty()
+                ? all
+                : new MergedOrder(others, onDevice)
+                        .with(ours, returning, _ -> false).stream()
+                                .map(key -> requireNonNull(values.get(key)))
+                                .toList();
+    }
+
+    /** Notes where the values of services that go stand among those of others. */
+    private void noteLeaving(Instance list, NormalizedNode theirs, Set<String> wanted) {
+        if (!list.schema().orderedByUser()) {
+            return;
+        }
+        Set<String> sent = ours(list);
+        Map<NodeKey, String> texts = new LinkedHashMap<>();
+        values(theirs).forEach(value -> texts.put(key(list, value), text(list.schema(), value)));
+        Predicate<NodeKey> goes = key -> sent.contains(texts.get(key)) && !wanted.contains(texts.get(key));
+        positions.note(
+                texts.keySet(),
+                key -> !goes.test(key) && !wanted.contains(texts.get(key)),
+                goes.and(basis::wasClaimed));
+    }
+
+    private static NodeKey key(Instance list, Object value) {
+        return NodeKey.ofValue(
+                NodeKey.of(list.path()).parent(),
+                list.schema(),
+                list.schema().type().canonical(value));
+    }
+
+    /** Whether the device has a shared leaf-list already as it is to be. */
+    boolean isInPlace(Path list) {
+        return inPlace.contains(list);
+    }
+
+/** The values by others in a leaf-list that we delete. Empty if the device does not return them. */
+    Optional<NormalizedNode> rest(Instance list, LoadedModel model) throws BackendUnavailableException {
+        try {
+            Optional<NormalizedNode> theirs =
+                    PresentTree.of(model, device.at(list), null).tree().readNode(list.id());
+            theirs.ifPresent(node -> noteLeaving(list, node, Set.of()));
+            return theirs.flatMap(node -> without(new Match(list, node), ours(list)));
+        } catch (BackendRefusedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Set<String> ours(Instance list) {
+        return Sets.difference(sent(list, from), prior.get(list.path()));
+    }
+}

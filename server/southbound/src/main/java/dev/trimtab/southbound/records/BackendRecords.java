@@ -1,0 +1,30 @@
+package dev.trimtab.southbound.records;
+
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.Codec;
+import java.util.List;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.Table;
+import dev.trimtab.model.TargetId;
+/** The stored records of one backend. Those of a removed target go together, but for {@link Overwritten}, which lasts as long as the history. */
+public record BackendRecords(DeviceMemory memory, PriorValues prior, Deletions deletions) {
+    public static final String HOLDS = "holds/";
+    public static final String LOCATIONS = "locations/";
+    public static final String SET_ASIDE = "services/set-aside/";
+    static final String FACTS = "devices/";
+    static final String PRIOR = "services/prior/";
+    static final String POSITIONS = "services/positions/";
+
+    /** It shares the quota of the facts. No target has such a name. */
+    static final String DELETIONS = FACTS + "#deleted/";
+
+    public BackendRecords(RecordStore store, BackendId backend) {
+        this(new DeviceMemory(store, backend), new PriorValues(store, backend), new Deletions(store, backend));
+    }
+
+    public static void remove(RecordStore store, TargetId target) {
+        for (String prefix : List.of(HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS)) {
+            new Table<>(store, prefix + target, Codec.BYTES).removeIf(row -> row.id().isEmpty() || row.id().startsWith("#") || row.id().startsWith("/"));
+        }
+    }
+}

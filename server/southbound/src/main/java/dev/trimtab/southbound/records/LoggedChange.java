@@ -1,0 +1,29 @@
+package dev.trimtab.southbound.records;
+
+import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.core.command.Lineage;
+import java.util.List;
+import dev.trimtab.model.Revision;
+import dev.trimtab.core.command.TargetChange;
+/** One transaction's change of one target. */
+public record LoggedChange(long transaction, TargetChange change) {
+    /** The change of a dry run, which comes after all of the log. */
+    public static LoggedChange uncommitted(TargetChange change) { return new LoggedChange(Long.MAX_VALUE, change); }
+
+    public Revision revision() { return change.revision(); }
+
+    public Lineage lineage() { return change.lineage(); }
+
+    /** Whether it is an import from a backend, or the undo of one. Earlier releases did not store the backend. */
+    public boolean isImportAt(BackendId backend) {
+        String source = lineage().importedFrom();
+        return source != null && (source.isEmpty() || source.equals(backend.name()));
+    }
+
+    /** Its edits without annotations, which no backend gets. A migration has none. */
+    public List<Edit> edits() {
+        return change.migrated().isPresent() ? List.of() : change.edits().stream().filter(edit -> !Annotations.isAt(edit.path())).toList();
+    }
+}

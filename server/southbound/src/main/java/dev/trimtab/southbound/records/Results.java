@@ -1,0 +1,193 @@
+package dev.trimtab.southbound.records;
+
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.Outcomes;
+import dev.trimtab.core.log.ResultStore;
+import dev.trimtab.core.log.Skipped;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.runtime.controller.Controller;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the backends' results in batches, and wakes the callers that wait for them.
+ *
+ * <p>Thread-safe.
+ */
+public final class Results implements Controller {
+    private static final Logger log = LoggerFactory.getLogger(Results.class);
+    private static final int BATCH_MAX = 1000;
+    public static final String NO_STORE = "the store does not answer, or this node does not lead the cluster";
+
+    private final ResultStore store;
+    private final Outcomes outcomes;
+    private final BlockingQueue<List<TargetResult>> queue = new LinkedBlockingQueue<>(100_000);
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition recorded = lock.newCondition();
+    /** Taken from the queue, and not recorded yet. */
+    private final List<List<TargetResult>> batch = new ArrayList<>();
+
+    private volatile boolean closed;
+
+    public Results(ResultStore store, Outcomes outcomes) {
+        this.outcomes = outcomes;
+        this.store = store;
+    }
+
+    @Override
+    public String name() {
+        return "backend-results";
+    }
+
+    @Override
+    public boolean isLeaderOnly() {
+        return true;
+    }
+
+    @Override
+    public boolean isEssential() {
+        return true;
+    }
+
+    /** Takes results that are recorded together; waits while too many are not written yet. */
+    public void add(List<TargetResult> results) throws InterruptedException {
+        if (!results.isEmpty() && !queue.offer(results)) { // also for a thread that is told to stop
+            queue.put(results);
+        }
+    }
+
+    /**
+     * The results of a transaction at some targets, once all are there; after {@code wait}, those that are.
+     *
+     * @param revisions the targets, each with the revision the transaction led to
+     */
+    public List<TargetResult> await(long index, Map<TargetId, Revision> revisions, Duration wait)
+            throws InterruptedException {
+        long nanos = wait.toNanos();
+        lock.lockInterruptibly();
+        try {
+            while (true) {
+                List<TargetResult> results = outcomes.of(index, revisions);
+                if (results.size() == revisions.size() || nanos <= 0 || closed) {
+                    return results;
+                }
+                nanos = recorded.awaitNanos(nanos);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** A deposed leader sends nothing. Fails as the store does. */
+    public void confirmLeadership() {
+        store.confirmLeadership();
+    }
+
+    /** The same when something has been sent. A backend that fences a deposed leader has refused no change. */
+    public void requireLeadership() throws BackendUnavailableException {
+        try {
+            store.confirmLeadership();
+        } catch (FailureException _) {
+            throw new BackendUnavailableException(NO_STORE);
+        }
+    }
+
+    /** The recorded result of one transaction at one backend. */
+    public Optional<TargetResult> noted(long index, BackendId backend) {
+        return store.results(index).stream()
+                .filter(result -> result.backend().equals(backend))
+                .findFirst();
+    }
+
+    /** See {@link ResultStore#undelivered}. */
+    public List<TargetResult> undelivered(BackendId backend) {
+        return store.undelivered(backend);
+    }
+
+    @Override
+    public void run(Context context) throws InterruptedException {
+        while (!context.isStopping()) {
+            if (batch.isEmpty()) {
+                batch.add(queue.take());
+            }
+            queue.drainTo(batch, BATCH_MAX - batch.size());
+            recordBatch();
+            batch.clear();
+            tell();
+            context.succeeded();
+        }
+    }
+
+    private void recordBatch() {
+        List<TargetResult> some = new ArrayList<>();
+        for (int i = 0; i < batch.size(); i++) {
+            some.addAll(batch.get(i));
+            if (some.size() >= BATCH_MAX || i == batch.size() - 1) {
+                record(List.copyOf(some));
+                some.clear();
+            }
+        }
+    }
+
+    /** One that the store cannot take keeps no other from being recorded. */
+    private void record(List<TargetResult> results) {
+        try {
+            store.record(results.stream().flatMap(Results::notes).toList());
+        } catch (FailureException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            if (results.size() > 1) {
+                results.forEach(result -> record(List.of(result)));
+            } else {
+                log.atError().addKeyValue("result", results).setCause(e).log("a backend's answer cannot be recorded");
+            }
+        }
+    }
+
+    /** An acceptance and what is known of its delivery are recorded together, so that nobody sees the first alone. */
+    private static Stream<TargetResult> notes(TargetResult result) {
+        if (result.isIsolated() || (result.status() != TargetResult.Status.PENDING && result.status() != TargetResult.Status.NOT_VERIFIED)) {
+            return Stream.of(result);
+        }
+        var accepted = new TargetResult(
+                result.backend(), result.index(), result.revision(), TargetResult.Status.APPLIED, result.time(), "");
+        return Stream.of(
+                accepted.skipping(result.skipped()),
+                result.skipping(Skipped.NONE).isolated());
+    }
+
+    private void tell() {
+        lock.lock();
+        try {
+            recorded.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Records what is queued, and ends every wait. */
+    @Override
+    public void stop() {
+        try {
+            queue.drainTo(batch);
+            recordBatch();
+        } finally {
+            closed = true;
+            tell();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.trimtab.southbound.records;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.trimtab.core.feed.Targets;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.core.log.ResultStore;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The configurations that each backend may hold.
+ *
+ * <p>The store has the revisions. Their configurations pass by when the log is replayed at a start, so this must exist before that.
+ * Thread-safe.
+ */
+public final class SentRevisionsByBackend {
+    private final ResultStore store;
+    private final Map<BackendId, Set<Revision>> revisions;
+    private final Map<TargetId, List<BackendId>> backends;
+    private final Map<BackendId, Map<Revision, TargetSnapshot>> replayed = new HashMap<>();
+    private final Map<BackendId, SentRevisions> held = new HashMap<>();
+
+    public SentRevisionsByBackend(ResultStore store, Targets targets) {
+        this.store = store;
+        this.revisions = store.held();
+        this.backends = revisions.keySet().stream().collect(Collectors.groupingBy(BackendId::target));
+        targets.onSnapshot(this::remember);
+        targets.onSettings(target -> {
+            if (targets.settings(target).isEmpty()) {
+                forget(target);
+            }
+        });
+    }
+
+    private void remember(TargetSnapshot snapshot) {
+        for (BackendId backend : backends.getOrDefault(snapshot.target(), List.of())) {
+            if (revisions.getOrDefault(backend, Set.of()).contains(snapshot.revision())) {
+                synchronized (this) {
+                    replayed.computeIfAbsent(backend, _ -> new TreeMap<>()).putIfAbsent(snapshot.revision(), snapshot);
+                }
+            }
+        }
+    }
+
+    /** A removed target releases its backends. A later target of the same name starts with nothing there. */
+    private synchronized void forget(TargetId target) {
+        backends.getOrDefault(target, List.of()).forEach(replayed::remove);
+        held.keySet().stream()
+                .filter(backend -> backend.target().equals(target))
+                .toList()
+                .forEach(backend -> requireNonNull(held.remove(backend)).handOver());
+    }
+
+    /** The revisions for a new reconciler; its predecessor can no longer send. */
+    public synchronized SentRevisions take(BackendId backend) {
+        SentRevisions before = held.get(backend);
+        SentRevisions now = before == null ? new SentRevisions(backend, store, snapshots(backend)) : before.handOver();
+        held.put(backend, now);
+        return now;
+    }
+
+    /** All of them, each once, also of backends whose reconciler has not begun. */
+    public synchronized Collection<TargetSnapshot> all() {
+        Map<Map.Entry<TargetId, Revision>, TargetSnapshot> all = new LinkedHashMap<>();
+        Stream.concat(
+                        held.values().stream().flatMap(one -> one.originals().stream()),
+                        replayed.values().stream().flatMap(found -> found.values().stream()))
+                .forEach(snapshot -> all.putIfAbsent(Map.entry(snapshot.target(), snapshot.revision()), snapshot));
+        return List.copyOf(all.values());
+    }
+
+    private Collection<TargetSnapshot> snapshots(BackendId backend) {
+        Map<Revision, TargetSnapshot> found = replayed.remove(backend);
+        return found == null ? Set.of() : found.values();
+    }
+}
