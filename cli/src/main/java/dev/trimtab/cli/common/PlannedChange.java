@@ -100,9 +100,9 @@ public final class PlannedChange {
         var plan = ApiChangeDto.of(answer);
         ChangeOutput.warn(terminal, dryRun);
         if (!plan.changed() && options.waits() && !options.dryRun()) {
-return change.applyAsInt(plan); // the backends may not have it yet
-}
-if (options.dryRun() || !plan.changed()) {
+            return change.applyAsInt(plan); // the backends may not have it yet
+        }
+        if (options.dryRun() || !plan.changed()) {
             return output.printPlan(answer);
         }
         if (output.forPeople()) {

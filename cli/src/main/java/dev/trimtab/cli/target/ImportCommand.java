@@ -1,6 +1,5 @@
 package dev.trimtab.cli.target;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.cli.client.Call;
@@ -30,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -238,7 +238,12 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private static List<String> left(ImportPreviewDto found) {
-        return Stream.concat(found.deletedOrEmpty().stream().map(path -> Plain.line("deleted, since the backend does not have it: {}", path)), found.foreign().stream().map(one -> Plain.line("not imported: {}: {} ({})", one.path(), one.message(), one.rule())))
+        return Stream.concat(
+                        found.deletedOrEmpty().stream()
+                                .map(path -> Plain.line("deleted, since the backend does not have it: {}", path)),
+                        found.foreign().stream()
+                                .map(one ->
+                                        Plain.line("not imported: {}: {} ({})", one.path(), one.message(), one.rule())))
                 .toList();
     }
 }

@@ -180,9 +180,16 @@ public final class TargetCommands {
 
     private static List<String> differences(DriftDto drift, String target) {
         var lines = new Lines();
-drift.backendsOrEmpty().stream().filter(one -> !one.known() || one.reason() != null)
-   .forEach(one -> lines.add("backend {} is not {}compared: {}", one.name(), one.known() ? "fully " : "", one.reasonOr("see its state")));
-if (!drift.known()) { return lines.add("drift is not known now; see 'targets {}'", target).toList(); }
+        drift.backendsOrEmpty().stream()
+                .filter(one -> !one.known() || one.reason() != null)
+                .forEach(one -> lines.add(
+                        "backend {} is not {}compared: {}",
+                        one.name(),
+                        one.known() ? "fully " : "",
+                        one.reasonOr("see its state")));
+        if (!drift.known()) {
+            return lines.add("drift is not known now; see 'targets {}'", target).toList();
+        }
         if (!drift.additionsOrEmpty().isEmpty()) {
             var added = new Table("added by others (not counted as drift)", "backend has");
             drift.additionsOrEmpty().forEach(edit -> added.row(edit.path(), edit.before()));
@@ -197,17 +204,18 @@ if (!drift.known()) { return lines.add("drift is not known now; see 'targets {}'
                     .toList();
         }
         if (drift.backendsOrEmpty().size() > 1) {
-  var table = new Table("backend", "path", "backend has", "intended");
-  var names = drift.backendsOrEmpty().stream().flatMap(one -> Stream.generate(one::name).limit(one.differences())).iterator();
-  drift.edits().forEach(edit -> table.row(names.next(), edit.path(), edit.before(), edit.after()));
-  lines.addAll(table.lines());
-} else {
-  var table = new Table("path", "backend has", "intended");
-  drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), edit.after()));
-  lines.addAll(table.lines());
-}
-return lines
-                .add("compared at {}{}", drift.checked(), drift.moreOr(false) ? "; there are more differences" : "")
+            var table = new Table("backend", "path", "backend has", "intended");
+            var names = drift.backendsOrEmpty().stream()
+                    .flatMap(one -> Stream.generate(one::name).limit(one.differences()))
+                    .iterator();
+            drift.edits().forEach(edit -> table.row(names.next(), edit.path(), edit.before(), edit.after()));
+            lines.addAll(table.lines());
+        } else {
+            var table = new Table("path", "backend has", "intended");
+            drift.edits().forEach(edit -> table.row(edit.path(), edit.before(), edit.after()));
+            lines.addAll(table.lines());
+        }
+        return lines.add("compared at {}{}", drift.checked(), drift.moreOr(false) ? "; there are more differences" : "")
                 .toList();
     }
 

@@ -56,11 +56,11 @@ public final class ChangeText {
         var lines = new Lines();
         if (change.changed()) {
             lines.add("transaction {} committed", change.transaction());
-            
+
         } else {
             lines.add("nothing to change");
         }
-lines.addIndented(outcomes(change.targets()));
+        lines.addIndented(outcomes(change.targets()));
         effects(change.effectsOrEmpty()).forEach(line -> lines.add(line.text()));
         ApiPendingCommitDto pending = change.pendingCommit();
         if (pending != null) {

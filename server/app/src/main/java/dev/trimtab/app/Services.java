@@ -232,7 +232,8 @@ final class Services implements AutoCloseable {
                 .start(
                         standby.supervisor(),
                         transactions,
-                        node.instruments().applyObserver(), standby.audit(),
+                        node.instruments().applyObserver(),
+                        standby.audit(),
                         platform.ownership()::isOfEnvironment);
         parts.keep(platform.workflows())
                 .start(standby.supervisor(), config.data().resolve("workflows"));

@@ -1,22 +1,9 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.observe.HashedLeaves;
-import dev.trimtab.southbound.drift.Corrections;
-import dev.trimtab.southbound.driver.BackendPreview;
-import dev.trimtab.southbound.records.BackendRecords;
-import dev.trimtab.southbound.records.ChangeLog;
-import dev.trimtab.southbound.observe.DeviceConfiguration;
-import dev.trimtab.southbound.driver.Drivers;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.southbound.backend.Inspection;
-import dev.trimtab.southbound.driver.Outcome;
-import dev.trimtab.southbound.records.Overwritten;
-import dev.trimtab.core.authz.Principal;
-import dev.trimtab.southbound.observe.Read;
-import dev.trimtab.model.Revision;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.Targets;
@@ -30,29 +17,42 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
+import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Adoption;
+import dev.trimtab.southbound.drift.Corrections;
 import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.driver.Drivers;
+import dev.trimtab.southbound.driver.EffectQuery;
+import dev.trimtab.southbound.driver.Mastership;
+import dev.trimtab.southbound.driver.Outcome;
+import dev.trimtab.southbound.driver.Releases;
+import dev.trimtab.southbound.driver.SetAside;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.driver.EffectQuery;
-import dev.trimtab.southbound.records.LateSets;
-import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.reconcile.Reconciler;
-import dev.trimtab.southbound.driver.Releases;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.records.LateSets;
+import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.records.SentRevisionsByBackend;
-import dev.trimtab.southbound.driver.SetAside;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.StateReport;
@@ -84,8 +84,8 @@ final class BackendController implements Controller {
     private final Hold hold;
     private volatile @Nullable Session session;
 
-/** What exists while the controller runs. */
-private record Session(Backend backend, SentRevisions sent, Drivers drivers, DriftWatch watch) {}
+    /** What exists while the controller runs. */
+    private record Session(Backend backend, SentRevisions sent, Drivers drivers, DriftWatch watch) {}
 
     /** The services that the controllers of all backends share. */
     record Shared(
@@ -93,7 +93,10 @@ private record Session(Backend backend, SentRevisions sent, Drivers drivers, Dri
             Targets targets,
             Connector connector,
             Mastership mastership,
-            SentRevisionsByBackend sent, ChangeLog log, Overwritten overwritten, Corrections corrections,
+            SentRevisionsByBackend sent,
+            ChangeLog log,
+            Overwritten overwritten,
+            Corrections corrections,
             Results results,
             Releases releases,
             RevisionMarks marks,
@@ -157,47 +160,55 @@ private record Session(Backend backend, SentRevisions sent, Drivers drivers, Dri
     }
 
     /** Blocks. */
-List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
-  try {
-    return hold.isOn() ? List.of(BackendPreview.unknown(id, "the backend is held, and gets this when its hold ends")) : running().drivers().get().preview(change, present);
-  } catch (BackendRefusedException | BackendUnavailableException e) {
-    return List.of(BackendPreview.unknown(id, String.valueOf(e.getMessage())));
-  }
-}
+    List<BackendPreview> previews(TargetChange change, TargetSnapshot present) {
+        try {
+            return hold.isOn()
+                    ? List.of(BackendPreview.unknown(id, "the backend is held, and gets this when its hold ends"))
+                    : running().drivers().get().preview(change, present);
+        } catch (BackendRefusedException | BackendUnavailableException e) {
+            return List.of(BackendPreview.unknown(id, String.valueOf(e.getMessage())));
+        }
+    }
 
-DeviceConfiguration discover(TargetSnapshot present) { return ask(() -> running().drivers().get().discover(present)); }
+    DeviceConfiguration discover(TargetSnapshot present) {
+        return ask(() -> running().drivers().get().discover(present));
+    }
 
-/** A device needs no notice. */
-void prepareImport(String json) {
-  ask(() -> {
-    Optional<Inspection> inspection = running().backend().inspection();
-    if (inspection.isPresent()) { inspection.get().prepareImport(json); }
-    return json;
-  });
-}
+    /** A device needs no notice. */
+    void prepareImport(String json) {
+        ask(() -> {
+            Optional<Inspection> inspection = running().backend().inspection();
+            if (inspection.isPresent()) {
+                inspection.get().prepareImport(json);
+            }
+            return json;
+        });
+    }
 
-String importProgress() {
-  return ask(() -> {
-    Optional<Inspection> inspection = running().backend().inspection();
-    return inspection.isPresent() ? inspection.get().progress() : "";
-  });
-}
+    String importProgress() {
+        return ask(() -> {
+            Optional<Inspection> inspection = running().backend().inspection();
+            return inspection.isPresent() ? inspection.get().progress() : "";
+        });
+    }
 
-private Session running() throws BackendUnavailableException {
-  return Optional.ofNullable(session).orElseThrow(() -> new BackendUnavailableException("it is not connected yet"));
-}
+    private Session running() throws BackendUnavailableException {
+        return Optional.ofNullable(session)
+                .orElseThrow(() -> new BackendUnavailableException("it is not connected yet"));
+    }
 
-private static <T> T ask(Read<T> question) {
-  try {
-    return question.get();
-  } catch (BackendRefusedException e) {
-    throw new Failure.Unsupported("the backend does not tell what it has configured: " + e.getMessage()).asException();
-  } catch (BackendUnavailableException e) {
-    throw new Failure.Unavailable("the backend (" + e.getMessage() + ")", Duration.ofSeconds(1)).asException();
-  }
-}
+    private static <T> T ask(Read<T> question) {
+        try {
+            return question.get();
+        } catch (BackendRefusedException e) {
+            throw new Failure.Unsupported("the backend does not tell what it has configured: " + e.getMessage())
+                    .asException();
+        } catch (BackendUnavailableException e) {
+            throw new Failure.Unavailable("the backend (" + e.getMessage() + ")", Duration.ofSeconds(1)).asException();
+        }
+    }
 
-/** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */
+    /** False if it is known to drive a device, or an adapter that destroys nothing. Does not block. */
     boolean mayHaveEffects() {
         return mayOffer(Backend.Features::hasEffects);
     }
@@ -253,7 +264,8 @@ private static <T> T ask(Read<T> question) {
     }
 
     /** Gives the backend its configuration again, also if it is held. */
-    void correct(Principal user, boolean freesValues) { watch().ifPresentOrElse(drift -> drift.correct(user), () -> backlog.correct(user));
+    void correct(Principal user, boolean freesValues) {
+        watch().ifPresentOrElse(drift -> drift.correct(user), () -> backlog.correct(user));
         hold.correct(freesValues);
         backlog.signal();
     }
@@ -289,14 +301,16 @@ private static <T> T ask(Read<T> question) {
         shared.releases().recordRemoval(id.target());
         boolean isRestored = shared.unrestored().reason(id.target()).isEmpty();
         long term = shared.mastership().next();
-        SentRevisions sent = takeOver(); if (sent == null) {
+        SentRevisions sent = takeOver();
+        if (sent == null) {
             return;
         }
         backlog.signal();
         var context = new BackendContext(
                 id,
                 settings,
-                connection, sent,
+                connection,
+                sent,
                 lateSets,
                 shared.targets(),
                 shared.results(),
@@ -307,7 +321,8 @@ private static <T> T ask(Read<T> question) {
                 shared.clock(),
                 shared.observer(),
                 shared.claims(),
-                new BackendRecords(shared.store(), id), shared.overwritten(),
+                new BackendRecords(shared.store(), id),
+                shared.overwritten(),
                 shared.environment());
         var setAside = new SetAside(context, shared.store());
         report.term(term);
@@ -317,29 +332,43 @@ private static <T> T ask(Read<T> question) {
             return;
         }
         hold.begin(isRestored, shared.store().applied(id).isPresent() || sent.mayHave(Revision.NONE.next()));
-try (Backend backend = connect()) {
-  reconcile(new Drivers.Parts(context, backend, backlog, term), setAside, supervision);
-} }
+        try (Backend backend = connect()) {
+            reconcile(new Drivers.Parts(context, backend, backlog, term), setAside, supervision);
+        }
+    }
 
-private void reconcile(Drivers.Parts parts, SetAside setAside, Context supervision) {
-  var drivers = new Drivers(parts, setAside, shared.releases(), hold);
-  var drift = new DriftWatch(parts, drivers, shared.adoption(), hold);
-  session = new Session(parts.backend(), parts.context().sent(), drivers, drift);
-  Supervised driftCheck = shared.supervisor().start(drift);
-  try (drivers) {
-    new Reconciler(parts, drivers, drift, hold, turn, outcome -> confirmed(outcome, parts.backend(), supervision)).run();
-  } finally {
-    driftCheck.cancel();
-    drift.end();
-    session = null;
-  }
-}
+    private void reconcile(Drivers.Parts parts, SetAside setAside, Context supervision) {
+        var drivers = new Drivers(parts, setAside, shared.releases(), hold);
+        var drift = new DriftWatch(parts, drivers, shared.adoption(), hold, shared.corrections());
+        session = new Session(parts.backend(), parts.context().sent(), drivers, drift);
+        Supervised driftCheck = shared.supervisor().start(drift);
+        try (drivers) {
+            new Reconciler(
+                            parts,
+                            drivers,
+                            drift,
+                            hold,
+                            turn,
+                            outcome -> confirmed(outcome, parts.backend(), supervision))
+                    .run();
+        } finally {
+            driftCheck.cancel();
+            drift.end();
+            session = null;
+        }
+    }
 
-private void confirmed(Outcome.Confirmed outcome, Backend backend, Context supervision) {
-  supervision.succeeded();
-  shared.telemetry().initialSync().confirmed(id.target());
-  shared.corrections().record(id, outcome, new HashedLeaves(backend.habits(), connection.drift()));
-}
+    private void confirmed(Outcome.Confirmed outcome, Backend backend, Context supervision) {
+        supervision.succeeded();
+        shared.telemetry().initialSync().confirmed(id.target());
+        shared.corrections()
+                .record(
+                        id,
+                        outcome.goal().to().model(),
+                        outcome.plan().corrected(),
+                        outcome.goal().waiting().requester(),
+                        new HashedLeaves(backend.habits(), connection.drift()));
+    }
 
     /** The revisions that the backend may hold; null for an ended controller, which must not take them from its successor. */
     private synchronized @Nullable SentRevisions takeOver() {

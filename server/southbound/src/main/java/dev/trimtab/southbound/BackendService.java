@@ -1,19 +1,11 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.driver.BackendPreview;
-import dev.trimtab.southbound.drift.Checked;
-import java.util.Comparator;
-import dev.trimtab.core.command.Lineage;
-import dev.trimtab.engine.schema.Match;
-import dev.trimtab.southbound.diff.Nodes;
-import java.util.Objects;
-import dev.trimtab.southbound.state.StateReport;
-import dev.trimtab.engine.json.Visibility;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
@@ -23,7 +15,10 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
@@ -31,15 +26,22 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
-import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.driver.BackendPreview;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.ReportedDrift;
+import dev.trimtab.southbound.state.StateReport;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -103,39 +105,57 @@ public final class BackendService {
     }
 
     /**
- * Waits for the present revisions of the targets that a command has named and not changed.
- *
- * @return the results that are no success: pending, refused, or different still
- */
-public List<TargetResult> awaitUnchanged(Principal principal, CommitResult commit, Duration wait) {
-  long end = System.nanoTime() + wait.toNanos();
-  return commit.named().stream().filter(target -> !commit.targets().containsKey(target) && backends.drives(target)).sorted()
-    .flatMap(target -> reads.find(principal, Action.READ, target).stream())
-    .filter(target -> target.view().snapshot().transaction() > 0)
-    .map(target -> awaitPresent(target, Duration.ofNanos(end - System.nanoTime())))
-    .filter(result -> switch (result.status()) {
-       case PENDING, REFUSED -> true;
-       case DIFFERS -> backends.drift(result.target()).stream().anyMatch(one -> one.drift().isEmpty() || one.count() > 0);
-       case APPLIED, NOT_VERIFIED, SUPERSEDED -> false;
-    }).toList();
-}
+     * Waits for the present revisions of the targets that a command has named and not changed.
+     *
+     * @return the results that are no success: pending, refused, or different still
+     */
+    public List<TargetResult> awaitUnchanged(Principal principal, CommitResult commit, Duration wait) {
+        long end = System.nanoTime() + wait.toNanos();
+        return commit.named().stream()
+                .filter(target -> !commit.targets().containsKey(target) && backends.drives(target))
+                .sorted()
+                .flatMap(target -> reads.find(principal, Action.READ, target).stream())
+                .filter(target -> target.view().snapshot().transaction() > 0)
+                .map(target -> awaitPresent(target, Duration.ofNanos(end - System.nanoTime())))
+                .filter(result -> switch (result.status()) {
+                    case PENDING, REFUSED -> true;
+                    case DIFFERS ->
+                        backends.drift(result.target()).stream()
+                                .anyMatch(one -> one.drift().isEmpty() || one.count() > 0);
+                    case APPLIED, NOT_VERIFIED, SUPERSEDED -> false;
+                })
+                .toList();
+    }
 
-/** The transaction may be somebody else's, so its reason is for readers of the whole target. */
-private TargetResult awaitPresent(VisibleTarget target, Duration wait) {
-  TargetSnapshot now = target.view().snapshot();
-  var last = new CommitResult(now.transaction(), now.time(), Map.of(now.target(), new TargetChange(now.model().id(), now.revision(), List.of())));
-  return await(last, wait, null).results().stream().findFirst().map(result -> target.visibility().seesAllOf(Path.ROOT) ? result : result.saying(""))
-     .orElse(new TargetResult(now.target(), now.transaction(), now.revision(), TargetResult.Status.PENDING, now.time(), ""));
-}
+    /** The transaction may be somebody else's, so its reason is for readers of the whole target. */
+    private TargetResult awaitPresent(VisibleTarget target, Duration wait) {
+        TargetSnapshot now = target.view().snapshot();
+        var last = new CommitResult(
+                now.transaction(),
+                now.time(),
+                Map.of(now.target(), new TargetChange(now.model().id(), now.revision(), List.of())));
+        return await(last, wait, null).results().stream()
+                .findFirst()
+                .map(result -> target.visibility().seesAllOf(Path.ROOT) ? result : result.saying(""))
+                .orElse(new TargetResult(
+                        now.target(), now.transaction(), now.revision(), TargetResult.Status.PENDING, now.time(), ""));
+    }
 
-/**
+    /**
      * The comparison of one backend, as one principal may see it.
      *
      * @param checked empty if it could not be compared
- * @param reason why it could not
- * @param isCut whether there are more differences than are listed
+     * @param reason why it could not
+     * @param isCut whether there are more differences than are listed
      */
-    public record VisibleDrift(String backend, Optional<Instant> checked, String reason, List<Edit> edits, boolean isCut, List<Edit> additions, List<Path> unknown) {}
+    public record VisibleDrift(
+            String backend,
+            Optional<Instant> checked,
+            String reason,
+            List<Edit> edits,
+            boolean isCut,
+            List<Edit> additions,
+            List<Path> unknown) {}
 
     /**
      * The previews of a dry run from a target's adapters. Empty unless the principal may read the whole target: a preview cannot be cut by
@@ -152,21 +172,32 @@ private TargetResult awaitPresent(VisibleTarget target, Duration wait) {
     }
 
     /** Compares each backend now, and changes nothing. A reason may name any place, so it is for readers of the whole target. */
-public List<VisibleDrift> drift(Principal principal, TargetId target) {
-  VisibleTarget visible = reads.read(principal, Action.READ, target);
-  Visibility visibility = visible.visibility();
-  return backends.drift(target).stream().map(one -> {
-     Drift found = one.drift().orElse(new Drift(Instant.EPOCH, List.of(), 0));
-     return new VisibleDrift(one.backend(), one.drift().map(Drift::checked), visibility.seesAllOf(Path.ROOT) ? one.reason() : "",
-        Stream.concat(VisibleEdits.of(visible.model(), found.edits(), visibility).stream(), found.unfit().stream().filter(edit -> isShown(visible, edit))).toList(),
-        found.count() > found.edits().size() + found.unfit().size(), VisibleEdits.of(visible.model(), found.additions(), visibility), found.unknown().stream().filter(visibility::visible).toList());
-  }).toList();
-}
+    public List<VisibleDrift> drift(Principal principal, TargetId target) {
+        VisibleTarget visible = reads.read(principal, Action.READ, target);
+        Visibility visibility = visible.visibility();
+        return backends.drift(target).stream()
+                .map(one -> {
+                    Drift found = one.drift().orElse(new Drift(Instant.EPOCH, List.of(), 0));
+                    return new VisibleDrift(
+                            one.backend(),
+                            one.drift().map(Drift::checked),
+                            visibility.seesAllOf(Path.ROOT) ? one.reason() : "",
+                            Stream.concat(
+                                            VisibleEdits.of(visible.model(), found.edits(), visibility).stream(),
+                                            found.unfit().stream().filter(edit -> isShown(visible, edit)))
+                                    .toList(),
+                            found.count() > found.edits().size() + found.unfit().size(),
+                            VisibleEdits.of(visible.model(), found.additions(), visibility),
+                            found.unknown().stream().filter(visibility::visible).toList());
+                })
+                .toList();
+    }
 
-/** A value that does not fit the model can be neither cut nor masked. */
+    /** A value that does not fit the model can be neither cut nor masked. */
     private static boolean isShown(VisibleTarget visible, Edit unfit) {
+        SchemaNode node = PathResolver.resolve(visible.model(), unfit.path()).schema();
         return visible.visibility().seesAllOf(Path.ROOT)
-                && !PathResolver.resolve(visible.model(), unfit.path()).schema().hasSecrets();
+                && (!node.hasSecrets() || ReportedDrift.isDescription(unfit, node));
     }
 
     /** Gives the backends the configuration again. That changes no configuration, but needs the right to change all of it. */
@@ -183,7 +214,11 @@ public List<VisibleDrift> drift(Principal principal, TargetId target) {
      * @param remark what is not taken over; empty if all is
      */
     public record Takeover(
-            List<Operation> operations, Map<TargetId, Revision> expected, String comment, String remark, Map<TargetId, Lineage> lineages) {}
+            List<Operation> operations,
+            Map<TargetId, Revision> expected,
+            String comment,
+            String remark,
+            Map<TargetId, Lineage> lineages) {}
 
     /** The change that makes the drift the configuration. Secrets that the caller may not see are taken over too. */
     public Takeover adoption(Principal principal, TargetId target) {
@@ -195,11 +230,19 @@ public List<VisibleDrift> drift(Principal principal, TargetId target) {
         VisibleTarget visible = reads.read(principal, Action.READ, target);
         requireBackend(target);
         List<Checked> all = backends.drift(target);
-Checked source = all.stream().max(Comparator.comparing((Checked one) -> one.drift().filter(found -> !found.edits().isEmpty()).isPresent())
-    .thenComparingInt(Checked::count).thenComparing(one -> one.drift().isEmpty())).orElse(Checked.unknown("", ""));
-Drift drift = source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
-if (drift.edits().isEmpty() && drift.count() > 0) { throw new Failure.FailedPrecondition(Drift.NOT_ADOPTABLE).asException(); }
-boolean isOnly = all.stream().filter(one -> one.count() > 0).count() <= 1;
+        Checked source = all.stream()
+                .max(Comparator.comparing((Checked one) -> one.drift()
+                                .filter(found -> !found.edits().isEmpty())
+                                .isPresent())
+                        .thenComparingInt(Checked::count)
+                        .thenComparing(one -> one.drift().isEmpty()))
+                .orElse(Checked.unknown("", ""));
+        Drift drift =
+                source.drift().orElseThrow(() -> new Failure.Unavailable("what the backend has", RETRY).asException());
+        if (drift.edits().isEmpty() && drift.count() > 0) {
+            throw new Failure.FailedPrecondition(Drift.NOT_ADOPTABLE).asException();
+        }
+        boolean isOnly = all.stream().filter(one -> one.count() > 0).count() <= 1;
         if (drift.hasLostMost() && !takesReset) {
             throw new Failure.FailedPrecondition(
                             "the backend has lost most of its configuration, as after a reset; that is adopted only by the target's name")
@@ -211,14 +254,17 @@ boolean isOnly = all.stream().filter(one -> one.count() > 0).count() <= 1;
                 drift.adoption(visible.view().snapshot(), edits),
                 Map.of(target, visible.revision()),
                 "taken over from the backend",
-                joined(drift.notAdopted(edits), isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"), Map.of(target, Lineage.importFrom(source.backend())));
+                joined(
+                        drift.notAdopted(edits),
+                        isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"),
+                Map.of(target, Lineage.importFrom(source.backend())));
     }
 
     /**
      * The preview of an import: the nodes that it takes and those that it leaves out.
      *
      * @param json the configuration, with secrets masked as everywhere
- * @param deleted the configured nodes that the backend does not have
+     * @param deleted the configured nodes that the backend does not have
      */
     public record ImportPreview(String json, List<Violation> foreign, List<Path> deleted) {}
 
@@ -229,7 +275,8 @@ boolean isOnly = all.stream().filter(one -> one.count() > 0).count() <= 1;
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
         DeviceConfiguration found = read(visible, backend);
-        return new ImportPreview(found.seen(visible.model(), visible.visibility()), found.foreign(), deleted(found, visible));
+        return new ImportPreview(
+                found.seen(visible.model(), visible.visibility()), found.foreign(), deleted(found, visible));
     }
 
     /**
@@ -240,18 +287,24 @@ boolean isOnly = all.stream().filter(one -> one.count() > 0).count() <= 1;
     public <T> T importing(
             Principal principal, TargetId target, String backend, boolean isDryRun, Function<Takeover, T> commit) {
         VisibleTarget visible = requireChangeOfAll(principal, target);
-DeviceConfiguration found = read(visible, backend);
-List<Path> deleted = deleted(found, visible);
+        DeviceConfiguration found = read(visible, backend);
+        List<Path> deleted = deleted(found, visible);
         var value = new Value.Json(found.json().getBytes(StandardCharsets.UTF_8), true);
-        
+
         var change = new Takeover(
                 List.of(new Operation.Replace(target, Path.ROOT, value)),
                 Map.of(target, Objects.requireNonNullElse(found.basis(), visible.revision())),
                 "imported from the backend",
-                joined(found.foreign().isEmpty()
-                        ? ""
-                        : "nodes that do not fit the model stay on the backend: "
-                                + found.foreign().size(), deleted.isEmpty() ? "" : "deleted from the configuration, since the backend does not have it: " + StateReport.listed(deleted)), Map.of(target, Lineage.importFrom(backends.named(target, backend))));
+                joined(
+                        found.foreign().isEmpty()
+                                ? ""
+                                : "nodes that do not fit the model stay on the backend: "
+                                        + found.foreign().size(),
+                        deleted.isEmpty()
+                                ? ""
+                                : "deleted from the configuration, since the backend does not have it: "
+                                        + StateReport.listed(deleted)),
+                Map.of(target, Lineage.importFrom(backends.named(target, backend))));
         if (isDryRun) {
             return commit.apply(change);
         }
@@ -271,20 +324,27 @@ List<Path> deleted = deleted(found, visible);
         return result;
     }
 
-    private static String joined(String one, String other) { return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other; }
+    private static String joined(String one, String other) {
+        return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
+    }
 
-/** What an import deletes from the configuration. It is refused if that is most of it. */
-private static List<Path> deleted(DeviceConfiguration found, VisibleTarget target) {
-  TargetSnapshot present = target.view().snapshot();
-  List<Match> deleted = found.deleted(present);
-  if (2 * deleted.stream().mapToLong(node -> Nodes.leaves(node.node())).sum() > Nodes.leaves(present.root())) {
-    throw new Failure.FailedPrecondition("the backend lacks most of the configuration, as after a reset, so an import would delete that. 'trimtab drift " + present.target()
-       + "' lists it; --correct sends it again, and --adopt deletes it").asException();
-  }
-  return deleted.stream().map(node -> node.instance().path()).filter(target.visibility()::visible).toList();
-}
+    /** What an import deletes from the configuration. It is refused if that is most of it. */
+    private static List<Path> deleted(DeviceConfiguration found, VisibleTarget target) {
+        TargetSnapshot present = target.view().snapshot();
+        List<Match> deleted = found.deleted(present);
+        if (2 * deleted.stream().mapToLong(node -> Nodes.leaves(node.node())).sum() > Nodes.leaves(present.root())) {
+            throw new Failure.FailedPrecondition(
+                            "the backend lacks most of the configuration, as after a reset, so an import would delete that. 'trimtab drift "
+                                    + present.target() + "' lists it; --correct sends it again, and --adopt deletes it")
+                    .asException();
+        }
+        return deleted.stream()
+                .map(node -> node.instance().path())
+                .filter(target.visibility()::visible)
+                .toList();
+    }
 
-private DeviceConfiguration read(VisibleTarget target, String backend) {
+    private DeviceConfiguration read(VisibleTarget target, String backend) {
         TargetSnapshot present = target.view().snapshot();
         return backends.read(present.target(), backend).beside(new ClaimIndex(transactions).of(present), present);
     }

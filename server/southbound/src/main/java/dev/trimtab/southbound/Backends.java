@@ -1,7 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.driver.BackendPreview;
-import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
@@ -12,6 +10,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Remark;
+import dev.trimtab.southbound.drift.Checked;
+import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ public interface Backends {
     boolean reaches(TargetId target);
 
     /** Compares each of the target's backends with what it was given. Changes nothing. */
-List<Checked> drift(TargetId target);
+    List<Checked> drift(TargetId target);
 
     /**
      * Gives the target's backends their configuration again, whatever they have, and ends their holds.
@@ -45,9 +45,11 @@ List<Checked> drift(TargetId target);
     DeviceConfiguration read(TargetId target, String backend);
 
     /** The name of one backend, which may be left out as for {@link #read}. */
-default String named(TargetId target, String backend) { return backend; }
+    default String named(TargetId target, String backend) {
+        return backend;
+    }
 
-/** Tells one backend that this configuration is about to be imported from it. Fails as {@link #read} does. */
+    /** Tells one backend that this configuration is about to be imported from it. Fails as {@link #read} does. */
     default void prepareImport(TargetId target, String backend, String json) {}
 
     /** How far an import from one backend is, as a line for people; empty if it does not tell. Fails as {@link #read} does. */

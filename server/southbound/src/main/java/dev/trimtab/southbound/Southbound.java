@@ -1,16 +1,10 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.core.port.audit.Audit;
-import dev.trimtab.southbound.drift.Corrections;
-import dev.trimtab.southbound.driver.BackendPreview;
-import dev.trimtab.southbound.records.ChangeLog;
-import dev.trimtab.southbound.drift.Checked;
-import dev.trimtab.core.command.Lineage;
-import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
@@ -18,6 +12,7 @@ import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.action.ActionHandler;
+import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.read.FetchedState;
 import dev.trimtab.core.runtime.Pacer;
 import dev.trimtab.core.runtime.controller.Supervised;
@@ -36,11 +31,16 @@ import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Connector;
 import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Adoption;
-import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.drift.Checked;
+import dev.trimtab.southbound.drift.Corrections;
 import dev.trimtab.southbound.drift.DriftWatch;
-import dev.trimtab.southbound.hold.Holds;
+import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.driver.Releases;
+import dev.trimtab.southbound.hold.Holds;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.records.SentRevisionsByBackend;
 import dev.trimtab.southbound.state.InitialSync;
@@ -151,7 +151,8 @@ public final class Southbound implements Backends, AutoCloseable {
     public void start(
             Supervisor supervisor,
             TransactionService transactions,
-            ApplyObserver observer, Audit audit,
+            ApplyObserver observer,
+            Audit audit,
             BiPredicate<TargetId, Path> environment) {
         transactions.extend(CommitPorts.of(new BackendEffects(targets, controllers::of)));
         transactions.avoid(holds);
@@ -162,13 +163,23 @@ public final class Southbound implements Backends, AutoCloseable {
         var initialSync = new InitialSync(Duration.ofSeconds(2));
         initialSync.begin(controllers.configured().filter(this::drives).toList());
         releases.start(supervisor, transactions::awaitLog);
-        Adoption adoption = (source, present, operations) -> transactions.commit(new Command(BACKENDS, operations, "taken over from the backend", "", Map.of(source.target(), present), false).withLineages(Map.of(source.target(), Lineage.importFrom(source.name()))));
+        Adoption adoption = (source, present, operations) -> transactions.commit(new Command(
+                        BACKENDS,
+                        operations,
+                        "taken over from the backend",
+                        "",
+                        Map.of(source.target(), present),
+                        false)
+                .withLineages(Map.of(source.target(), Lineage.importFrom(source.name()))));
         controllers.start(new BackendController.Shared(
                 store,
                 targets,
                 connector,
                 mastership,
-                sent, new ChangeLog(store, transactions.earlierTargets()), new Overwritten(store), new Corrections(audit, BACKENDS),
+                sent,
+                new ChangeLog(store, transactions.earlierTargets()),
+                new Overwritten(store),
+                new Corrections(audit, BACKENDS),
                 results,
                 releases,
                 new RevisionMarks(store, targets),
@@ -191,17 +202,21 @@ public final class Southbound implements Backends, AutoCloseable {
 
     @Override
     public List<Checked> drift(TargetId target) {
-List<Checked> all = new ArrayList<>();
-try {
-  for (BackendController backend : controllers.of(target)) {
-    Optional<DriftWatch> watch = backend.watch();
-    all.add(watch.isEmpty() ? Checked.unknown(backend.id().name(), "it is not connected yet") : watch.get().ask());
-  }
-} catch (InterruptedException _) {
-  Thread.currentThread().interrupt();
-  return List.of();
-}
-return all; }
+        List<Checked> all = new ArrayList<>();
+        try {
+            for (BackendController backend : controllers.of(target)) {
+                Optional<DriftWatch> watch = backend.watch();
+                all.add(
+                        watch.isEmpty()
+                                ? Checked.unknown(backend.id().name(), "it is not connected yet")
+                                : watch.get().ask());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
+        return all;
+    }
 
     @Override
     public void correct(Principal user, TargetId target, boolean freesValues) {
@@ -229,9 +244,11 @@ return all; }
     }
 
     @Override
-public String named(TargetId target, String backend) { return controller(target, backend).id().name(); }
+    public String named(TargetId target, String backend) {
+        return controller(target, backend).id().name();
+    }
 
-private BackendController controller(TargetId target, String backend) {
+    private BackendController controller(TargetId target, String backend) {
         Set<String> names = targets.backends(target);
         if (names.isEmpty()) {
             throw new Failure.FailedPrecondition("target " + target + " has no backend").asException();
@@ -244,7 +261,6 @@ private BackendController controller(TargetId target, String backend) {
         return controllers.of(target).stream()
                 .filter(one -> backend.isEmpty() || one.id().name().equals(backend))
                 .findFirst()
-                
                 .orElseThrow(
                         () -> new Failure.Unavailable("the backend", PAUSE).asException()); // it was added a moment ago
     }

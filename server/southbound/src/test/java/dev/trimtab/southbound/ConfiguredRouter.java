@@ -1,45 +1,46 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.backend.ApplyObserver;
-import dev.trimtab.core.port.audit.AuditEvent;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static java.util.Objects.requireNonNull;
-import java.util.concurrent.atomic.AtomicLong;
-import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.driver.BackendPreview;
-import java.time.Clock;
-import java.util.stream.Collectors;
-import dev.trimtab.core.command.Command;
-import dev.trimtab.core.command.CommitResult;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.engine.schema.Content;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import dev.trimtab.model.ModelId;
-import dev.trimtab.core.target.Models;
-import java.util.Objects;
-import dev.trimtab.core.command.Operation;
-import java.util.Optional;
-import dev.trimtab.model.Path;
-import dev.trimtab.core.authz.PolicyDecision;
-import dev.trimtab.core.read.ReadService;
-import dev.trimtab.core.runtime.controller.Supervisor;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.log.TargetResult;
-import dev.trimtab.core.transaction.TestModels;
-import dev.trimtab.core.transaction.TestServer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.log.TargetResult;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.runtime.controller.Supervisor;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.core.transaction.TestModels;
+import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.schema.Content;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.backend.ApplyObserver;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.driver.BackendPreview;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
 /** A server with one target, whose device somebody else has configured. JSON is written with single quotes. */
 final class ConfiguredRouter implements AutoCloseable {
-  static final TargetId ROUTER = new TargetId("router");
-  static final String ENTRY = "/system/targets/target[name=router]";
-  static final String PORT = "/net/port[name=mgmt]";
-  private static final Duration LONG = Duration.ofSeconds(60);
-  private static final Models MODELS = TestModels.with("net", """
+    static final TargetId ROUTER = new TargetId("router");
+    static final String ENTRY = "/system/targets/target[name=router]";
+    static final String PORT = "/net/port[name=mgmt]";
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Models MODELS = TestModels.with("net", """
             module net {
               yang-version 1.1;
               namespace "urn:net";
@@ -62,98 +63,160 @@ final class ConfiguredRouter implements AutoCloseable {
             }
             """);
 
-  final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
-final TestServer server = new TestServer(MODELS);
-  Southbound southbound = new Southbound(server.store(), server.targets(), this::connect, Clock.systemUTC(), "one");
-  private final Map<String, FakeBackend> devices = new ConcurrentHashMap<>();
-  private final AtomicLong sessions = new AtomicLong();
+    final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+    final TestServer server = new TestServer(MODELS);
+    Southbound southbound = new Southbound(server.store(), server.targets(), this::connect, Clock.systemUTC(), "one");
+    private final Map<String, FakeBackend> devices = new ConcurrentHashMap<>();
+    private final AtomicLong sessions = new AtomicLong();
 
-  ConfiguredRouter(String policy) {
-    southbound.start(new Supervisor(), server.service(), ApplyObserver.NONE, audited::add, (_, _) -> false);
-    server.commit(TestServer.update(TargetId.SYSTEM, ENTRY, json("{'model':'net','version':'1.0.0','connection':{'address':'first','drift':'" + policy + "'}}")));
-    awaitState("in-sync");
-  }
-
-  /** The device "first" has a configuration, "second" has another host name, and all others are empty. */
-  private Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
-    FakeBackend next = devices.compute(settings.addresses().getFirst(), (address, known) -> {
-      if (known != null) { return known.again(settings, onSession); }
-      var device = new FakeBackend(MODELS.require(new ModelId("net", "1.0.0")).model(), settings, onSession);
-      if (address.equals("first")) {
-        device.configure("/net", json("{'host':'r1','dns':['a','b'],'port':[{'name':'mgmt','mtu':1500,'dhcp':{'client':'c'}},{'name':'bare'}],"
-           + "'rule':[{'id':'1','action':'pass'},{'id':'2','action':'log'},{'id':'3','action':'drop'}]}"));
-      } else if (address.equals("second")) {
-        device.configure("/net/host", json("'r2'"));
-      }
-      return device;
-    });
-    next.connect(sessions.incrementAndGet());
-    return next;
-  }
-
-  static String json(String text) { return text.replace('\'', '"'); }
-
-  FakeBackend device() { return device("first"); }
-
-  FakeBackend device(String address) { return await().atMost(LONG).pollDelay(Duration.ZERO).until(() -> devices.get(address), Objects::nonNull); }
-
-  void away() { device().connect(0); awaitState("unreachable"); }
-
-  void back() { device().connect(sessions.incrementAndGet()); }
-
-  void restart() {
-    long before = sessions.get();
-    server.held(southbound::held);
-    southbound.close();
-    server.restart(targets -> southbound = new Southbound(server.store(), targets, this::connect, Clock.systemUTC(), "one"));
-    southbound.start(new Supervisor(), server.service(), ApplyObserver.NONE, audited::add, (_, _) -> false);
-    await().atMost(LONG).until(() -> sessions.get() > before);
-  }
-
-  void setting(String leaf, String value) { server.commit(TestServer.update(TargetId.SYSTEM, ENTRY + "/connection/" + leaf, json(value))); }
-
-  static Operation update(String path, String value) { return TestServer.update(ROUTER, path, json(value)); }
-
-  static Operation delete(String path) { return new Operation.Delete(ROUTER, Path.parse(path)); }
-
-  CommitResult set(String path, String value) { return delivered(server.commit(update(path, value))); }
-
-  CommitResult undo(CommitResult change) { return delivered(server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false)); }
-
-  CommitResult importAll() {
-    var service = new BackendService(southbound, new ReadService(server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING), server.service());
-    return delivered(service.importing(TestServer.ADMIN, ROUTER, "", false,
-       change -> server.service().commit(new Command(TestServer.ADMIN, change.operations()).withLineages(change.lineages()))));
-  }
-
-  /** Waits for the device's answer, unless it is away. */
-  CommitResult delivered(CommitResult change) {
-    if (change.index() > 0 && device().session() != 0) { result(change); }
-    return change;
-  }
-
-  TargetResult result(CommitResult change) {
-    try {
-      return southbound.awaitResults(change.index(), change.revisions(), LONG).getFirst();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+    ConfiguredRouter(String policy) {
+        southbound.start(new Supervisor(), server.service(), ApplyObserver.NONE, audited::add, (_, _) -> false);
+        server.commit(TestServer.update(
+                TargetId.SYSTEM,
+                ENTRY,
+                json("{'model':'net','version':'1.0.0','connection':{'address':'first','drift':'" + policy + "'}}")));
+        awaitState("in-sync");
     }
-  }
 
-  String preview(Operation operation) { return preview(server.service().tryOut(new Command(TestServer.ADMIN, List.of(operation)))); }
+    /** The device "first" has a configuration, "second" has another host name, and all others are empty. */
+    private Backend connect(TargetId target, ConnectionSettings settings, Runnable onSession) {
+        FakeBackend next = devices.compute(settings.addresses().getFirst(), (address, known) -> {
+            if (known != null) {
+                return known.again(settings, onSession);
+            }
+            var device =
+                    new FakeBackend(MODELS.require(new ModelId("net", "1.0.0")).model(), settings, onSession);
+            if (address.equals("first")) {
+                device.configure(
+                        "/net",
+                        json(
+                                "{'host':'r1','dns':['a','b'],'port':[{'name':'mgmt','mtu':1500,'dhcp':{'client':'c'}},{'name':'bare'}],"
+                                        + "'rule':[{'id':'1','action':'pass'},{'id':'2','action':'log'},{'id':'3','action':'drop'}]}"));
+            } else if (address.equals("second")) {
+                device.configure("/net/host", json("'r2'"));
+            }
+            return device;
+        });
+        next.connect(sessions.incrementAndGet());
+        return next;
+    }
 
-  String preview(CommitResult dryRun) {
-    return southbound.previews(ROUTER, requireNonNull(dryRun.targets().get(ROUTER))).stream().map(BackendPreview::text).collect(Collectors.joining());
-  }
+    static String json(String text) {
+        return text.replace('\'', '"');
+    }
 
-  List<String> drift() {
-    return await().atMost(LONG).pollDelay(Duration.ZERO).until(() -> southbound.drift(ROUTER).getFirst().drift(), Optional::isPresent).orElseThrow().edits().stream().map(edit -> edit.path().toString()).toList();
-  }
+    FakeBackend device() {
+        return device("first");
+    }
 
-  void awaitState(String... parts) {
-    await().atMost(LONG).pollInterval(Duration.ofMillis(10)).ignoreExceptions().untilAsserted(() -> assertThat(server.json(TargetId.SYSTEM, ENTRY + "/state", Content.STATE)).contains(parts));
-  }
+    FakeBackend device(String address) {
+        return await().atMost(LONG).pollDelay(Duration.ZERO).until(() -> devices.get(address), Objects::nonNull);
+    }
 
-  @Override
-  public void close() { southbound.close(); server.close(); }
+    void away() {
+        device().connect(0);
+        awaitState("unreachable");
+    }
+
+    void back() {
+        device().connect(sessions.incrementAndGet());
+    }
+
+    void restart() {
+        long before = sessions.get();
+        server.held(southbound::held);
+        southbound.close();
+        server.restart(targets ->
+                southbound = new Southbound(server.store(), targets, this::connect, Clock.systemUTC(), "one"));
+        southbound.start(new Supervisor(), server.service(), ApplyObserver.NONE, audited::add, (_, _) -> false);
+        await().atMost(LONG).until(() -> sessions.get() > before);
+    }
+
+    void setting(String leaf, String value) {
+        server.commit(TestServer.update(TargetId.SYSTEM, ENTRY + "/connection/" + leaf, json(value)));
+    }
+
+    static Operation update(String path, String value) {
+        return TestServer.update(ROUTER, path, json(value));
+    }
+
+    static Operation delete(String path) {
+        return new Operation.Delete(ROUTER, Path.parse(path));
+    }
+
+    CommitResult set(String path, String value) {
+        return delivered(server.commit(update(path, value)));
+    }
+
+    CommitResult undo(CommitResult change) {
+        return delivered(server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", false));
+    }
+
+    CommitResult importAll() {
+        var service = new BackendService(
+                southbound,
+                new ReadService(server.targets(), (_, _, _) -> PolicyDecision.EVERYTHING),
+                server.service());
+        return delivered(service.importing(
+                TestServer.ADMIN,
+                ROUTER,
+                "",
+                false,
+                change -> server.service()
+                        .commit(new Command(TestServer.ADMIN, change.operations()).withLineages(change.lineages()))));
+    }
+
+    /** Waits for the device's answer, unless it is away. */
+    CommitResult delivered(CommitResult change) {
+        if (change.index() > 0 && device().session() != 0) {
+            result(change);
+        }
+        return change;
+    }
+
+    TargetResult result(CommitResult change) {
+        try {
+            return southbound
+                    .awaitResults(change.index(), change.revisions(), LONG)
+                    .getFirst();
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    String preview(Operation operation) {
+        return preview(server.service().tryOut(new Command(TestServer.ADMIN, List.of(operation))));
+    }
+
+    String preview(CommitResult dryRun) {
+        return southbound.previews(ROUTER, requireNonNull(dryRun.targets().get(ROUTER))).stream()
+                .map(BackendPreview::text)
+                .collect(Collectors.joining());
+    }
+
+    List<String> drift() {
+        return await()
+                .atMost(LONG)
+                .pollDelay(Duration.ZERO)
+                .until(() -> southbound.drift(ROUTER).getFirst().drift(), Optional::isPresent)
+                .orElseThrow()
+                .edits()
+                .stream()
+                .map(edit -> edit.path().toString())
+                .toList();
+    }
+
+    void awaitState(String... parts) {
+        await().atMost(LONG)
+                .pollInterval(Duration.ofMillis(10))
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(server.json(TargetId.SYSTEM, ENTRY + "/state", Content.STATE))
+                        .contains(parts));
+    }
+
+    @Override
+    public void close() {
+        southbound.close();
+        server.close();
+    }
 }

@@ -1,11 +1,11 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.core.port.audit.Audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.runtime.controller.Health;
 import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -77,7 +77,8 @@ class DriftWatchTest {
         southbound.start(
                 supervisor,
                 server.service(),
-                ApplyObserver.NONE, Audit.NONE,
+                ApplyObserver.NONE,
+                Audit.NONE,
                 (_, leaf) -> environmentOwnsMtu && leaf.toString().endsWith("/mtu"));
     }
 
@@ -121,8 +122,8 @@ class DriftWatchTest {
     private List<Edit> compare() {
         var before = southbound.drift(LEAF).getFirst().drift();
         southbound.compare(LEAF);
-        await().until(() ->
-                southbound.drift(LEAF).getFirst().drift().isPresent() && !southbound.drift(LEAF).getFirst().drift().equals(before));
+        await().until(() -> southbound.drift(LEAF).getFirst().drift().isPresent()
+                && !southbound.drift(LEAF).getFirst().drift().equals(before));
         return southbound.drift(LEAF).getFirst().drift().orElseThrow().edits();
     }
 
@@ -286,7 +287,8 @@ class DriftWatchTest {
         southbound.compare(LEAF);
 
         await().until(() -> !backends.getLast().configuration().contains("9000"));
-        await().until(() -> southbound.drift(LEAF).getFirst().drift().orElseThrow().edits().isEmpty());
+        await().until(() ->
+                southbound.drift(LEAF).getFirst().drift().orElseThrow().edits().isEmpty());
     }
 
     @Test
@@ -315,7 +317,8 @@ class DriftWatchTest {
 
         await().until(() -> intended().contains("9000"));
         assertThat(intended()).doesNotContain("\"x\"");
-        await().until(() -> southbound.drift(LEAF).getFirst().drift().orElseThrow().edits().isEmpty());
+        await().until(() ->
+                southbound.drift(LEAF).getFirst().drift().orElseThrow().edits().isEmpty());
     }
 
     @Test

@@ -1,106 +1,112 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.core.port.audit.AuditEvent;
-import org.junit.jupiter.api.AfterEach;
-import dev.trimtab.core.command.CommitResult;
-import dev.trimtab.core.command.Operation;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.TargetId;
-import org.junit.jupiter.api.Test;
-import dev.trimtab.core.transaction.TestServer;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-import dev.trimtab.core.log.TargetResult.Status;
 import static dev.trimtab.southbound.ConfiguredRouter.PORT;
 import static dev.trimtab.southbound.ConfiguredRouter.ROUTER;
 import static dev.trimtab.southbound.ConfiguredRouter.delete;
 import static dev.trimtab.southbound.ConfiguredRouter.update;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.log.TargetResult.Status;
+import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Under the policy "correct": a look changes nothing, and a device that may be another one is compared first. */
 class LookingFirstTest {
-  private final ConfiguredRouter router = new ConfiguredRouter("correct");
+    private final ConfiguredRouter router = new ConfiguredRouter("correct");
 
-  @AfterEach
-  void stop() { router.close(); }
+    @AfterEach
+    void stop() {
+        router.close();
+    }
 
-  @Test
-  void onlyTheTimerCorrects() {
-    router.importAll();
-    router.device().configure(PORT + "/mtu", "1400");
+    @Test
+    void onlyTheTimerCorrects() {
+        router.importAll();
+        router.device().configure(PORT + "/mtu", "1400");
 
-    assertThat(router.drift()).containsExactly(PORT + "/mtu");
-    router.set("/net/host", "'new'");
-    assertThat(router.drift()).containsExactly(PORT + "/mtu");
+        assertThat(router.drift()).containsExactly(PORT + "/mtu");
+        router.set("/net/host", "'new'");
+        assertThat(router.drift()).containsExactly(PORT + "/mtu");
 
-    router.southbound.compare(ROUTER);
-    await().until(() -> router.device().at(PORT + "/mtu").equals("1500"));
-await().untilAsserted(() -> assertThat(router.audited).flatMap(AuditEvent::what).containsExactly("correct router " + PORT + "/mtu, which was 1400"));
-  }
+        router.southbound.compare(ROUTER);
+        await().until(() -> router.device().at(PORT + "/mtu").equals("1500"));
+        await().untilAsserted(() -> assertThat(router.audited)
+                .flatMap(AuditEvent::what)
+                .containsExactly("correct router " + PORT + "/mtu, which was 1400"));
+    }
 
-  @Test
-  void deletedNodeThatReturnsIsReportedAndGoesOnRequest() {
-    router.set("/net/port[name=new]/mtu", "9000");
-    router.delivered(router.server.commit(delete("/net")));
-    router.device().configure("/net/port[name=new]/mtu", "9000");
-    router.restart();
+    @Test
+    void deletedNodeThatReturnsIsReportedAndGoesOnRequest() {
+        router.set("/net/port[name=new]/mtu", "9000");
+        router.delivered(router.server.commit(delete("/net")));
+        router.device().configure("/net/port[name=new]/mtu", "9000");
+        router.restart();
 
-    router.awaitState("drifted");
-    router.set("/net/host", "'new'");
-    assertThat(router.drift()).containsExactly("/net/port[name=new]");
+        router.awaitState("drifted");
+        router.set("/net/host", "'new'");
+        assertThat(router.drift()).containsExactly("/net/port[name=new]");
 
-    router.southbound.correct(TestServer.ADMIN, ROUTER, false);
-    router.awaitState("in-sync");
-    assertThat(router.device().at("/net/port[name=new]")).isEmpty();
-  }
+        router.southbound.correct(TestServer.ADMIN, ROUTER, false);
+        router.awaitState("in-sync");
+        assertThat(router.device().at("/net/port[name=new]")).isEmpty();
+    }
 
-  @Test
-  void deviceAtAMistypedAddressIsHeldUntilTheAddressIsSetBack() {
-    router.importAll();
+    @Test
+    void deviceAtAMistypedAddressIsHeldUntilTheAddressIsSetBack() {
+        router.importAll();
 
-    router.setting("address", "'second'");
-    router.awaitState("\"held\"", "new address");
-    CommitResult change = router.server.commit(update("/net/host", "'new'"));
-    router.restart();
-    router.awaitState("\"held\"");
-    router.setting("address", "'first'");
+        router.setting("address", "'second'");
+        router.awaitState("\"held\"", "new address");
+        CommitResult change = router.server.commit(update("/net/host", "'new'"));
+        router.restart();
+        router.awaitState("\"held\"");
+        router.setting("address", "'first'");
 
-    assertThat(router.result(change).status()).isEqualTo(Status.APPLIED);
-    assertThat(router.device("second").configuration()).isEqualTo("{\"net:net\":{\"host\":\"r2\"}}");
-  }
+        assertThat(router.result(change).status()).isEqualTo(Status.APPLIED);
+        assertThat(router.device("second").configuration()).isEqualTo("{\"net:net\":{\"host\":\"r2\"}}");
+    }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"correct", "report"})
-  void emptyReplacementGetsTheConfiguration(String policy) {
-    router.importAll();
-    router.setting("drift", "'" + policy + "'");
+    @ParameterizedTest
+    @ValueSource(strings = {"correct", "report"})
+    void emptyReplacementGetsTheConfiguration(String policy) {
+        router.importAll();
+        router.setting("drift", "'" + policy + "'");
 
-    router.setting("address", "'spare'");
+        router.setting("address", "'spare'");
 
-    await().untilAsserted(() -> assertThat(router.device("spare").root()).isEqualTo(router.device().root()));
-  }
+        await().untilAsserted(() -> assertThat(router.device("spare").root())
+                .isEqualTo(router.device().root()));
+    }
 
-  @Test
-  void exclusiveDeviceIsHeldAfterTheUndoOfItsImport() {
-    CommitResult imported = router.importAll();
-    String before = router.device().configuration();
-    router.setting("exclusive", "true");
+    @Test
+    void exclusiveDeviceIsHeldAfterTheUndoOfItsImport() {
+        CommitResult imported = router.importAll();
+        String before = router.device().configuration();
+        router.setting("exclusive", "true");
 
-    router.undo(imported);
-    router.restart();
+        router.undo(imported);
+        router.restart();
 
-    router.awaitState("\"held\"", "undo of its import");
-    assertThat(router.device().configuration()).isEqualTo(before);
-  }
+        router.awaitState("\"held\"", "undo of its import");
+        assertThat(router.device().configuration()).isEqualTo(before);
+    }
 
-  @Test
-  void removedTargetLeavesNoHold() {
-    router.southbound.holdAll();
+    @Test
+    void removedTargetLeavesNoHold() {
+        router.southbound.holdAll();
 
-    router.server.commit(new Operation.Delete(TargetId.SYSTEM, Path.parse(ConfiguredRouter.ENTRY)));
+        router.server.commit(new Operation.Delete(TargetId.SYSTEM, Path.parse(ConfiguredRouter.ENTRY)));
 
-    await().untilAsserted(() -> assertThat(router.server.store().records("holds/")).isEmpty());
-  }
+        await().untilAsserted(() ->
+                assertThat(router.server.store().records("holds/")).isEmpty());
+    }
 }

@@ -21,9 +21,9 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.PresentTree;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -416,9 +416,10 @@ class ReadBackTest {
         int before = device().exchanges.get();
 
         outcome(IntStream.range(0, 50)
-                .mapToObj(i -> update("/login/user[name=u" + i + "]/shell", "'sh'")).toArray(Operation[]::new));
+                .mapToObj(i -> update("/login/user[name=u" + i + "]/shell", "'sh'"))
+                .toArray(Operation[]::new));
 
-assertThat(device().exchanges).hasValue(before + 2);
+        assertThat(device().exchanges).hasValue(before + 2);
     }
 
     @Test
@@ -443,11 +444,11 @@ assertThat(device().exchanges).hasValue(before + 2);
     void readWithoutAnAnswerDelaysOneChangeOnly() throws InterruptedException {
         add("'drift':'report'");
         device().readsTimeOut = true;
-assertThat(outcome(user("ann")).status()).isEqualTo(Status.NOT_VERIFIED);
+        assertThat(outcome(user("ann")).status()).isEqualTo(Status.NOT_VERIFIED);
 
-device().readsTimeOut = false;
+        device().readsTimeOut = false;
 
-assertThat(outcome(user("bob")).message()).as("it is not read").contains("could not be read back");
+        assertThat(outcome(user("bob")).message()).as("it is not read").contains("could not be read back");
     }
 
     @Test

@@ -1,12 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.records.BackendRecords;
-import dev.trimtab.southbound.records.ChangeLog;
-import dev.trimtab.southbound.drift.DriftWatch;
-import dev.trimtab.southbound.driver.Drivers;
-import dev.trimtab.southbound.hold.Hold;
-import dev.trimtab.southbound.hold.Holds;
-import dev.trimtab.southbound.records.Overwritten;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.claims.Claims;
@@ -21,16 +14,22 @@ import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.records.LateSets;
+import dev.trimtab.southbound.drift.DriftWatch;
+import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.Mastership;
-import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.driver.Releases;
-import dev.trimtab.southbound.records.Results;
-
-import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.driver.SetAside;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.hold.Holds;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.reconcile.Reconciler;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.records.LateSets;
+import dev.trimtab.southbound.records.Overwritten;
+import dev.trimtab.southbound.records.Results;
+import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.StateReport;
 import dev.trimtab.southbound.state.StateReports;
@@ -115,9 +114,17 @@ class RemovedTargetTest {
             backlog.signal();
 
             var parts = new Drivers.Parts(context, backend, backlog, 1);
-Hold hold = new Holds(server.store(), server.targets()::backends).of(context.id(), context.connection(), report);
-var drivers = new Drivers(parts, new SetAside(context, server.store()), releases, hold);
-new Reconciler(parts, drivers, new DriftWatch(parts, drivers, (_, _, _) -> {}, hold), hold, new Pacer(1, Duration.ofSeconds(1)).turn(), _ -> {}).run();
+            Hold hold = new Holds(server.store(), server.targets()::backends)
+                    .of(context.id(), context.connection(), report);
+            var drivers = new Drivers(parts, new SetAside(context, server.store()), releases, hold);
+            new Reconciler(
+                            parts,
+                            drivers,
+                            new DriftWatch(parts, drivers, (_, _, _) -> {}, hold),
+                            hold,
+                            new Pacer(1, Duration.ofSeconds(1)).turn(),
+                            _ -> {})
+                    .run();
 
             assertThat(backlog.isClosed()).isTrue();
             assertThat(sent).isEmpty();

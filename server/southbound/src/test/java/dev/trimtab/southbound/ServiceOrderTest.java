@@ -1,8 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.plan.ChangePlanner;
-import dev.trimtab.core.command.Lineage;
-import dev.trimtab.southbound.plan.PriorState;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +10,7 @@ import dev.trimtab.claims.ClaimState;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.claims.RenderInput;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.BackendId;
@@ -29,12 +27,14 @@ import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
-import dev.trimtab.southbound.plan.Basis;
-import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.records.PriorValues;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.plan.Basis;
+import dev.trimtab.southbound.plan.ChangePlanner;
+import dev.trimtab.southbound.plan.PriorState;
 import dev.trimtab.southbound.plan.SharedDeviceDiff;
+import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.PriorValues;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -222,7 +222,14 @@ class ServiceOrderTest {
 
     private String returning(Map<Path, Set<String>> ownedLists, Edit edit) {
         var change = new TargetChange(
-                model.id(), sent.revision(), List.of(edit), Optional.empty(), Optional.empty(), Map.of(), ownedLists, Lineage.NONE);
+                model.id(),
+                sent.revision(),
+                List.of(edit),
+                Optional.empty(),
+                Optional.empty(),
+                Map.of(),
+                ownedLists,
+                Lineage.NONE);
         return PriorState.returning(basis(sent).prior(), change, sent).stream()
                 .map(saved -> saved.instance().path() + " "
                         + JsonWriter.text(saved.instance().schema(), saved.node()))
@@ -274,32 +281,28 @@ class ServiceOrderTest {
         TargetSnapshot intended =
                 server.targets().require(BOX).snapshot().with(LazyRenderState.of(new ClaimState(claims, null)));
         apply(SharedDeviceDiff.between(
-                        List.of(sent),
-                        intended,
-                        basis(intended),
-                        Difference.paths(sent, intended),
-                        new DeviceReads(device))
-                );
+                List.of(sent), intended, basis(intended), Difference.paths(sent, intended), new DeviceReads(device)));
         sent = intended;
     }
 
     private void correct() throws Exception {
-        apply(SharedDeviceDiff.whole(List.of(sent), sent, basis(sent), new DeviceReads(device))
-                );
+        apply(SharedDeviceDiff.whole(List.of(sent), sent, basis(sent), new DeviceReads(device)));
     }
 
     private void apply(SharedDeviceDiff diff) throws Exception {
-diff.prior().store(new PriorValues(server.store(), BackendId.of(BOX)));
-device.set(diff.change(1)); }
+        diff.prior().store(new PriorValues(server.store(), BackendId.of(BOX)));
+        device.set(diff.change(1));
+    }
 
-private Basis basis(TargetSnapshot intended) {
+    private Basis basis(TargetSnapshot intended) {
         return new Basis(
                 List.of(sent),
                 Optional.of(sent),
                 ClaimState.of(intended.renderState().ifKnown().orElseThrow()).claims(),
                 new PriorValues(server.store(), BackendId.of(BOX)),
                 new DeviceMemory(server.store(), BackendId.of(BOX)),
-                List.of(), new ChangePlanner.Options(false, Map.of(), true, List.of()));
+                List.of(),
+                new ChangePlanner.Options(false, Map.of(), true, List.of()));
     }
 
     /** A colleague gives the device this order. The entries with capital letters are theirs. */

@@ -28,8 +28,8 @@ enum Release {
 
     /** Likewise. Its key file and its signing key were changed. */
     FORMAT_6("6caf12a4", 4),
-/** 0.5.0, which has format 6 too. */
-VERSION_0_5_0("c3c27b8d", 5);
+    /** 0.5.0, which has format 6 too. */
+    VERSION_0_5_0("c3c27b8d", 5);
 
     private static final int BLOCK_BYTES = 1 << 16;
 

@@ -1,8 +1,8 @@
 package dev.trimtab.compatibility;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
     "VERSION_0_4_0, BACKUP",
     "VERSION_0_4_0, MEMBER",
     "FORMAT_5, FOLDER",
-    "FORMAT_6, FOLDER", "VERSION_0_5_0, FOLDER"
+    "FORMAT_6, FOLDER",
+    "VERSION_0_5_0, FOLDER"
 })
 @SuppressWarnings("NullAway.Init") // open() sets the static fields
 @Needs("netconfd")
@@ -40,11 +41,11 @@ class StoredFeaturesTest {
     private static CurrentServer server;
 
     private final Release release;
-private final Source source;
+    private final Source source;
 
     StoredFeaturesTest(Release release, Source source) {
         this.release = release;
-this.source = source;
+        this.source = source;
     }
 
     @BeforeParameterizedClassInvocation
@@ -127,18 +128,24 @@ this.source = source;
     }
 
     @Test
-void undoOfAStoredImportLeavesTheDeviceAlone() throws IOException {
-  assumeTrue(release == Release.VERSION_0_5_0, "earlier recordings have no import");
-  deviceGetsTheUndoWithTheStoredCredentials();
-  JsonNode imported = find(expected("transactions").required("transactions"), "comment", "imported from the backend");
+    void undoOfAStoredImportLeavesTheDeviceAlone() throws IOException {
+        assumeTrue(release == Release.VERSION_0_5_0, "earlier recordings have no import");
+        deviceGetsTheUndoWithTheStoredCredentials();
+        JsonNode imported =
+                find(expected("transactions").required("transactions"), "comment", "imported from the backend");
 
-  JsonNode undo = server.send("POST", "/api/v1/transactions/" + imported.required("transaction") + "/rollback", "");
+        JsonNode undo =
+                server.send("POST", "/api/v1/transactions/" + imported.required("transaction") + "/rollback", "");
 
-  await().untilAsserted(() -> assertThat(server.get("/api/v1/transactions/" + undo.required("transaction")).findValuesAsText("status")).contains("applied"));
-  try (Ncclient device = backends.device().client()) { assertThat(device.read("running", "//radio/power")).containsExactly("10"); }
-}
+        await().untilAsserted(() -> assertThat(server.get("/api/v1/transactions/" + undo.required("transaction"))
+                        .findValuesAsText("status"))
+                .contains("applied"));
+        try (Ncclient device = backends.device().client()) {
+            assertThat(device.read("running", "//radio/power")).containsExactly("10");
+        }
+    }
 
-/** An undo uninstalls only what the ledger has as created. After a restore the ledger is void, and the release is adopted. */
+    /** An undo uninstalls only what the ledger has as created. After a restore the ledger is void, and the release is adopted. */
     @Test
     void releaseInTheLedgerIsUninstalled() throws IOException {
         await().untilAsserted(

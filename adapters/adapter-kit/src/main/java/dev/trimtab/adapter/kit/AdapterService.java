@@ -133,6 +133,7 @@ final class AdapterService extends gNMIGrpc.gNMIImplBase {
         var features = AdapterFeatures.newBuilder()
                 .setEachTransaction(targets.wantsEachTransaction())
                 .setInspect(targets.hasInspector())
+                .setObserve(targets.hasObserver())
                 .setEffects(targets.effectAnalyzer().isPresent())
                 .setDefersEffects(targets.effectAnalyzer()
                         .filter(EffectAnalyzer::defersEffects)

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -134,7 +135,13 @@ final class AdapterTarget {
             backend.apply(
                     id,
                     configuration,
-                    new ChangeInfo(transaction(request), marks.getUndo(), marks.getUnconfirmed(), marks.getRevision()));
+                    new ChangeInfo(
+                            transaction(request),
+                            marks.getUndo(),
+                            marks.getUnconfirmed(),
+                            marks.getRevision(),
+                            marks.getDeletedList().stream().map(Path::parse).collect(Collectors.toSet()),
+                            marks.getReportsDrift()));
             if (isConfidential) {
                 file.withhold(term);
             } else {

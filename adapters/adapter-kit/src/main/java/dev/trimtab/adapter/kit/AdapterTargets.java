@@ -150,4 +150,8 @@ final class AdapterTargets {
     boolean hasInspector() {
         return backend.inspector().isPresent();
     }
+
+    boolean hasObserver() {
+        return backend.observer().isPresent();
+    }
 }

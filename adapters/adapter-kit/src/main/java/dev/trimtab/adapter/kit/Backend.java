@@ -149,7 +149,12 @@ public interface Backend extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** For a backend with an {@link #inspector}: the next {@link #apply} also rewrites what differs at the systems now. */
+    /** Present if the backend can compare its systems, and obeys {@link ChangeInfo#reportsDrift}. Always the same answer. */
+    default Optional<Observer> observer() {
+        return Optional.empty();
+    }
+
+    /** For a backend with an {@link #inspector} or an {@link #observer}: the next {@link #apply} also rewrites what differs at the systems now. */
     default void prepareCorrection(TargetId target) throws BackendException {}
 
     /** The YANG actions and RPCs that it implements, by their paths without keys, such as {@code /site/restart}. Always the same answer. */

@@ -1,10 +1,17 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.model.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
 /** The system understood and said no; the same configuration will be refused again. */
 public final class BackendRefusedException extends BackendException {
     private static final long serialVersionUID = 1;
+    private static final int NAMED_MAX = 3;
 
     private final boolean isRepeated;
+    private final transient Set<Path> nodes;
 
     public BackendRefusedException(String reason) {
         this(reason, false);
@@ -12,8 +19,34 @@ public final class BackendRefusedException extends BackendException {
 
     /** A refusal of which it is known whether it {@linkplain #isRepeated is repeated}. */
     public BackendRefusedException(String reason, boolean isRepeated) {
+        this(reason, isRepeated, Set.of());
+    }
+
+    private BackendRefusedException(String reason, boolean isRepeated, Set<Path> nodes) {
         super(reason, null);
         this.isRepeated = isRepeated;
+        this.nodes = nodes;
+    }
+
+    /**
+     * Refuses only the objects of some nodes, on which no other object depends. They stay as they were, and the kit sends the rest of the
+     * change without them.
+     *
+     * @param reasons by the origins of the objects; at least one
+     */
+    public static BackendRefusedException ofNodes(Map<Path, String> reasons) {
+        List<String> all = reasons.values().stream().distinct().sorted().toList();
+        int named = Math.min(all.size(), NAMED_MAX);
+        return new BackendRefusedException(
+                String.join("; ", all.subList(0, named))
+                        + (all.size() > named ? "; and " + (all.size() - named) + " more" : ""),
+                false,
+                Set.copyOf(reasons.keySet()));
+    }
+
+    /** See {@link #ofNodes}; empty if the whole change is refused. */
+    public Set<Path> nodes() {
+        return nodes;
     }
 
     /** Whether only what was refused before is refused again: the systems have all that is new since the previous call. */

@@ -1,6 +1,8 @@
 package dev.trimtab.adapter.kit;
 
+import dev.trimtab.model.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the server says of the change that led to a configuration.
@@ -10,13 +12,31 @@ import java.util.Optional;
  * @param isUnconfirmed whether it is undone unless somebody confirms it. A backend that
  *     {@linkplain EffectAnalyzer#defersEffects defers effects} destroys nothing until it gets a configuration without this mark
  * @param revision the target's revision that the configuration is; 0 if the server does not say
+ * @param deleted with an undo, the nodes that other transactions have deleted on the way. Their objects are deleted
+ * @param reportsDrift whether drift is corrected only after {@link Backend#prepareCorrection} from now on
  */
-public record ChangeInfo(Optional<TransactionInfo> transaction, boolean isUndo, boolean isUnconfirmed, long revision) {
+public record ChangeInfo(
+        Optional<TransactionInfo> transaction,
+        boolean isUndo,
+        boolean isUnconfirmed,
+        long revision,
+        Set<Path> deleted,
+        boolean reportsDrift) {
     /** A change of which nothing is known. */
     public static final ChangeInfo NONE = new ChangeInfo(Optional.empty(), false, false);
 
     /** A change without a revision. */
     public ChangeInfo(Optional<TransactionInfo> transaction, boolean isUndo, boolean isUnconfirmed) {
         this(transaction, isUndo, isUnconfirmed, 0);
+    }
+
+    /** A change of a target whose drift is corrected. */
+    public ChangeInfo(Optional<TransactionInfo> transaction, boolean isUndo, boolean isUnconfirmed, long revision) {
+        this(transaction, isUndo, isUnconfirmed, revision, Set.of(), false);
+    }
+
+    /** Whether an undo is why the objects of a node have left the configuration, if they have. */
+    public boolean isUndoAt(Path node) {
+        return isUndo && !deleted.contains(node) && (node.isRoot() || isUndoAt(node.parent()));
     }
 }

@@ -9,9 +9,11 @@ import dev.trimtab.engine.json.SyntaxErrors;
 import dev.trimtab.proto.gnmi.GetResponse;
 import dev.trimtab.proto.v1.InspectRequest;
 import dev.trimtab.proto.v1.InspectResponse;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
-/** Answers the server's questions to an {@link Inspector}. */
+/** Answers the server's questions to an {@link Inspector} or an {@link Observer}. */
 final class InspectAnswer {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -19,21 +21,22 @@ final class InspectAnswer {
 
     static GetResponse of(AdapterTarget target, InspectRequest request) throws BackendException {
         Backend backend = target.backend();
-        Inspector inspector = backend.inspector()
-                .orElseThrow(() -> new Failure.Unsupported("the adapter does not inspect its systems").asException());
+
         var answer = InspectResponse.newBuilder();
         switch (request.getPurpose()) {
-            case PURPOSE_DRIFT -> {
-                for (Inspector.Difference difference : inspector.drift(target.id(), target.accepted())) {
-                    answer.addDifferencesBuilder()
-                            .setPath(difference.path().toString())
-                            .setFound(Objects.toString(difference.found(), ""))
-                            .setIntended(Objects.toString(difference.intended(), ""));
-                }
+            case PURPOSE_DRIFT -> add(offered(backend.inspector()).drift(target.id(), target.accepted()), answer);
+            case PURPOSE_OBSERVE -> {
+                String json = request.getConfiguration();
+                add(
+                        offered(backend.observer())
+                                .observe(target.id(), json.isEmpty() ? target.accepted() : target.withDefaults(json)),
+                        answer);
             }
+            case PURPOSE_CORRECTIONS -> add(offered(backend.observer()).takeCorrections(target.id()), answer);
             case PURPOSE_PREPARE_CORRECTION -> backend.prepareCorrection(target.id());
             case PURPOSE_DISCOVER -> {
-                Inspector.Discovery found = inspector.discover(target.id(), parse(request.getConfiguration()));
+                Inspector.Discovery found =
+                        offered(backend.inspector()).discover(target.id(), parse(request.getConfiguration()));
                 answer.setConfiguration(found.configuration().toString()).addAllSeparable(found.separable());
                 found.standIns().forEach((entry, node) -> answer.putStandIns(entry.toString(), node.toString()));
                 found.leftOut()
@@ -43,14 +46,28 @@ final class InspectAnswer {
                                 .setMessage(one.message()));
             }
             case PURPOSE_PREPARE_IMPORT ->
-                inspector.prepareImport(target.id(), target.withDefaults(request.getConfiguration()));
-            case PURPOSE_PROGRESS -> answer.setProgress(inspector.progress(target.id()));
+                offered(backend.inspector())
+                        .prepareImport(target.id(), target.withDefaults(request.getConfiguration()));
+            case PURPOSE_PROGRESS ->
+                answer.setProgress(offered(backend.inspector()).progress(target.id()));
             case PURPOSE_UNSPECIFIED, UNRECOGNIZED ->
                 throw new Failure.Unsupported("the purpose of the inspection is not known").asException();
         }
         return GetResponse.newBuilder()
                 .addExtension(SetExtension.of(answer.build()))
                 .build();
+    }
+
+    private static <T> T offered(Optional<T> ability) {
+        return ability.orElseThrow(
+                () -> new Failure.Unsupported("the adapter does not inspect its systems").asException());
+    }
+
+    private static void add(List<Inspector.Difference> differences, InspectResponse.Builder answer) {
+        differences.forEach(difference -> answer.addDifferencesBuilder()
+                .setPath(difference.path().toString())
+                .setFound(Objects.toString(difference.found(), ""))
+                .setIntended(Objects.toString(difference.intended(), "")));
     }
 
     private static JsonNode parse(String json) throws BackendRefusedException {

@@ -42,7 +42,7 @@ public interface Inspector {
      *
      * @param found its value there; null if they lack it
      * @param intended null unless the model has no node for what differs. Both values are then texts for people, and {@code path} is
-     *     the nearest leaf. Such a difference cannot be adopted
+     *     the nearest node. Such a difference cannot be adopted
      */
     record Difference(
             Path path, @Nullable JsonNode found, @Nullable JsonNode intended) {}

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Inspector;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -97,6 +98,14 @@ final class ClusterState {
         boolean isOnline = observation.connection() == Observation.Connection.ONLINE;
         return new ReleaseStatus(
                 isOnline ? Health.PROGRESSING : Health.UNKNOWN, chartVersions.getOrDefault(release.id(), ""), "");
+    }
+
+    List<Inspector.Difference> drift(ClusterPlan plan) {
+        return plan.releases().stream()
+                .filter(release -> status(release).health() == Health.DRIFTED)
+                .map(release ->
+                        DriftPolicy.difference(cluster, release, status(release).message()))
+                .toList();
     }
 
     /** Why the cluster is not in sync with a plan; null if it is. */

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.lifecycle;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.connections.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
@@ -73,6 +74,11 @@ final class ClusterWorker {
         }
     }
 
+    /** What the last pass found. */
+    synchronized List<Inspector.Difference> drift() {
+        return plan == null ? List.of() : state.drift(plan);
+    }
+
     Loop loop() {
         return loop;
     }
@@ -83,7 +89,11 @@ final class ClusterWorker {
 
     private Duration pass() {
         ClusterPlan wanted = plan();
+        boolean isCorrection = shared.drift().isRequested(name);
         Observation observation = observe(wanted);
+        if (isCorrection && deployers.values().stream().noneMatch(Deployer::isBusy)) {
+            shared.drift().endRequest(name);
+        }
         Duration pause;
         LastSeen seen;
         synchronized (this) {

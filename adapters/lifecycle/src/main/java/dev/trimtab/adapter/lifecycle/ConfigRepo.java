@@ -132,7 +132,7 @@ final class ConfigRepo {
                 hadWork = true;
             }
             Duration interval = shared.settings().pollInterval().multipliedBy(POLLS_PER_DRIFT_CHECK);
-            if (!hadWork && shared.settings().repairsDrift() && Instant.now().isAfter(checkAt)) {
+            if (!hadWork && shared.drift().repairs() && Instant.now().isAfter(checkAt)) {
                 write(everything());
                 hadWork = true;
             }
@@ -228,7 +228,7 @@ final class ConfigRepo {
             throws BackendException, UntranslatableException {
         ReleaseLedger.At ledger = shared.ledger().at(cluster, place);
         ledger.claim(releases.stream().map(ReleaseSpec::id).toList(), files::contains);
-        var objects = new FluxObjects(shared.owner(cluster), shared.settings().repairsDrift());
+        var objects = new FluxObjects(shared.owner(cluster), shared.drift().repairs());
         Set<String> rest = new TreeSet<>(files);
         for (ReleaseSpec release : releases) {
             rest.remove(release.id());

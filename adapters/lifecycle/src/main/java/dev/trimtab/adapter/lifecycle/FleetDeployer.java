@@ -52,8 +52,9 @@ final class FleetDeployer implements Deployer {
     private final class Pass {
         private final KubeClient client;
         private final String workspace = manager.namespace();
-        private final boolean repairs = shared.settings().repairsDrift();
-        private final FleetObjects objects = new FleetObjects(owner, workspace, repairs);
+        private final boolean repairs = shared.drift().repairs(owner.cluster());
+        private final FleetObjects objects =
+                new FleetObjects(owner, workspace, shared.drift().repairs());
         private final OwnedObjects helmOps;
         private final OwnedObjects gitRepos;
         private final OwnedObjects secrets;

@@ -34,7 +34,7 @@ final class FluxDeployer implements Deployer {
         this.repo = repo;
         this.shared = shared;
         this.session = new KubeSession(shared.access());
-        this.objects = new FluxObjects(owner, shared.settings().repairsDrift());
+        this.objects = new FluxObjects(owner, shared.drift().repairs());
     }
 
     @Override

@@ -210,7 +210,7 @@ final class HelmDeployer implements Deployer {
             }
             if (found.isPresent()
                     && (found.get().health() != Health.DRIFTED
-                            || !shared.settings().repairsDrift())) {
+                            || !shared.drift().repairs(owner.cluster()))) {
                 if (found.get().isInstalled()) {
                     failures.remove(release);
                 }
@@ -222,6 +222,7 @@ final class HelmDeployer implements Deployer {
                         .addKeyValue("cluster", owner.cluster())
                         .addKeyValue("release", release.id())
                         .log("drift found, repairing it"));
+                found.ifPresent(drifted -> shared.drift().noteCorrection(owner.cluster(), release, drifted.message()));
                 HelmSecrets left = HelmSecrets.read(client, release.id()); // without the revision of a killed run
                 start(release.id(), release, () -> helm.upgrade(client.connection(), owner, release, left));
             }

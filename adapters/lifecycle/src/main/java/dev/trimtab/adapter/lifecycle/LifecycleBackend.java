@@ -11,6 +11,7 @@ import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.Observer;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
@@ -69,10 +70,9 @@ final class LifecycleBackend implements Backend {
     @Override
     public Optional<Inspector> inspector() {
         return Optional.of(new Inspector() {
-            // Drift is the health of a release, and the adapter's option 'drift' decides on it.
             @Override
             public List<Difference> drift(TargetId target, Configuration accepted) {
-                return List.of();
+                return target(target).drift();
             }
 
             @Override
@@ -84,6 +84,27 @@ final class LifecycleBackend implements Backend {
             @Override
             public void prepareImport(TargetId target, Configuration imported) {}
         });
+    }
+
+    @Override
+    public Optional<Observer> observer() {
+        return Optional.of(new Observer() {
+            @Override
+            public List<Inspector.Difference> observe(TargetId target, Configuration configuration)
+                    throws BackendException {
+                return target(target).observe(configuration.json());
+            }
+
+            @Override
+            public List<Inspector.Difference> takeCorrections(TargetId target) {
+                return target(target).takeCorrections();
+            }
+        });
+    }
+
+    @Override
+    public void prepareCorrection(TargetId target) {
+        target(target).correct();
     }
 
     private ManagedTarget target(TargetId id) {

@@ -70,6 +70,7 @@ final class ManagedTarget implements ClusterWorker.Host {
                 ledger,
                 new ChangeTracker(stored, ledger, settings.forgotten()),
                 context.fence(),
+                new DriftPolicy(settings),
                 ConcurrentHashMap.newKeySet());
         this.deployers = new Deployers(shared);
     }
@@ -79,6 +80,7 @@ final class ManagedTarget implements ClusterWorker.Host {
     }
 
     synchronized void apply(JsonNode configuration, ChangeInfo change) throws BackendException {
+        shared.drift().follow(change);
         Map<String, LastSeen> seen = planner == null ? load() : Map.of();
         Planner before = planner;
         Planner now = before != null && before.fits(configuration) ? before : new Planner(configuration);
@@ -130,6 +132,31 @@ final class ManagedTarget implements ClusterWorker.Host {
             log.atWarn().addKeyValue("reason", e.reason()).log("effects are named without the ledger");
         }
         return new ReleaseEffects(shared, before, after, isUndo).all();
+    }
+
+    List<Inspector.Difference> drift() {
+        return workers.values().stream()
+                .flatMap(worker -> worker.drift().stream())
+                .toList();
+    }
+
+    void correct() {
+        workers.keySet().forEach(shared.drift()::request);
+        workers.keySet().forEach(this::wake);
+    }
+
+    List<Inspector.Difference> takeCorrections() {
+        return shared.drift().takeCorrections();
+    }
+
+    List<Inspector.Difference> observe(JsonNode configuration) throws BackendException {
+        var catalog = new Planner(configuration);
+        List<Inspector.Difference> differences = new ArrayList<>();
+        for (var cluster : catalog.entries("cluster").entrySet()) {
+            differences.addAll(
+                    new RunningReleases(shared).differences(cluster.getKey(), catalog.plan(cluster.getValue())));
+        }
+        return differences;
     }
 
     Inspector.Discovery discover(JsonNode present) throws BackendUnavailableException {

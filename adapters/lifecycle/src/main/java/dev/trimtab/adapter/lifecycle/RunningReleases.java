@@ -1,9 +1,12 @@
 package dev.trimtab.adapter.lifecycle;
 
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kubernetes.KubeClient;
 import dev.trimtab.adapter.kubernetes.KubeSession;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,22 +17,46 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the Helm releases that a plan names, that run already, and that are not the adapter's. Writes nothing. Thread-safe. */
+/** Reads the Helm releases that a plan names and that run already. Writes nothing. Thread-safe. */
 record RunningReleases(Shared shared) {
     private static final int PREVIEWED_CLUSTERS_MAX = 20;
     private static final Duration PREVIEW_WAIT = Duration.ofSeconds(3);
 
-    /** By their ids. */
+    /** Those that are not the adapter's, by their ids. */
     Map<String, HelmSecrets> of(String cluster, ClusterPlan plan) throws BackendException {
+        return read(plan, unowned(cluster, plan));
+    }
+
+    /** The releases that are missing, or have another version or other values. */
+    List<Inspector.Difference> differences(String cluster, ClusterPlan plan) throws BackendException {
+        if (!plan.destination().method().equals("helm")) {
+            throw new BackendRefusedException(
+                    "the cluster " + cluster + " is served through Fleet or Git, so its releases cannot be read");
+        }
+        Map<String, HelmSecrets> running = read(plan, plan.releases());
+        List<Inspector.Difference> differences = new ArrayList<>();
+        for (ReleaseSpec release : plan.releases()) {
+            HelmSecrets found = running.get(release.id());
+            if (found == null) {
+                differences.add(DriftPolicy.difference(cluster, release, "not installed"));
+            } else if (!found.inEffect().isOf(release)) {
+                String version = found.inEffect().version();
+                differences.add(DriftPolicy.difference(
+                        cluster, release, release.hasVersion(version) ? "other values" : version));
+            }
+        }
+        return differences;
+    }
+
+    private Map<String, HelmSecrets> read(ClusterPlan plan, List<ReleaseSpec> releases) throws BackendException {
         Map<String, HelmSecrets> running = new HashMap<>();
-        List<ReleaseSpec> others = unowned(cluster, plan);
-        if (others.isEmpty()) {
+        if (releases.isEmpty()) {
             return running;
         }
         try (var session = new KubeSession(shared.access())) {
             KubeClient client = session.client(
                     plan.destination().apiServer(), plan.destination().credentials());
-            for (ReleaseSpec release : others) {
+            for (ReleaseSpec release : releases) {
                 running.put(release.id(), HelmSecrets.read(client, release.id()));
             }
         }

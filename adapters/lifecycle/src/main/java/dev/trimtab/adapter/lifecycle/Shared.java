@@ -25,6 +25,7 @@ record Shared(
         ReleaseLedger ledger,
         ChangeTracker changes,
         Fence fence,
+        DriftPolicy drift,
         Set<List<String>> foreign) {
     Owner owner(String cluster) {
         return new Owner(target, cluster);

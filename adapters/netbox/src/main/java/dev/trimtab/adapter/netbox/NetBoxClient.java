@@ -47,6 +47,11 @@ final class NetBoxClient implements SystemClient {
     }
 
     @Override
+    public boolean hasSecrets(ObjectKind kind) {
+        return false;
+    }
+
+    @Override
     public List<ObjectKind> kinds() {
         return Stream.of(Kind.values()).map(Kind::objectKind).toList();
     }

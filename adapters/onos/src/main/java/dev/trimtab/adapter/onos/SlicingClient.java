@@ -28,6 +28,11 @@ final class SlicingClient implements SystemClient {
     }
 
     @Override
+    public boolean hasSecrets(ObjectKind kind) {
+        return false;
+    }
+
+    @Override
     public List<ObjectKind> kinds() {
         return List.of(Slicing.KIND);
     }

@@ -118,6 +118,18 @@ record Subscriber(
                 && sessions.equals(held.sessions);
     }
 
+    /** A document with only what has changed since {@code before}. The rest stays as others have set it. */
+    Subscriber onto(Subscriber held, Subscriber before) {
+        boolean hasNewSecrets = !keys.equals(before.keys) || !msisdn.equals(before.msisdn);
+        return new Subscriber(
+                keys.equals(before.keys) ? held.keys : keys,
+                hasNewSecrets ? msisdn : held.msisdn,
+                amf.equals(before.amf) ? held.amf : amf,
+                isSuspended == before.isSuspended ? held.isSuspended : isSuspended,
+                sessions.equals(before.sessions) ? held.sessions : sessions,
+                hasNewSecrets ? secrets : null);
+    }
+
     /** Its fixed addresses, and the networks behind it. */
     Set<String> addresses() {
         return sessions.stream()

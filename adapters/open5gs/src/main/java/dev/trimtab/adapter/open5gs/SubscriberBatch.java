@@ -1,11 +1,13 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.google.common.collect.Sets;
 import com.mongodb.client.model.DeleteManyModel;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.WriteModel;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.objects.Batch;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.WantedObject;
@@ -30,21 +32,22 @@ final class SubscriberBatch implements Batch {
     private final TargetClient client;
     private final Open5gsClient.Shared shared;
     private final URI address;
-    private final Consumer<List<Path>> onSuspended;
+    private final Consumer<List<Remark>> onRemarks;
     private final Map<String, Put> puts = new LinkedHashMap<>();
     private final Set<String> deletes = new LinkedHashSet<>();
-    private final List<Path> suspended = new ArrayList<>();
+    private final List<Remark> remarks = new ArrayList<>();
+    private final Map<Path, String> refused = new HashMap<>();
     private boolean hasConnection;
 
     /** @param isRelease whether it only gives an adopted document its earlier settings back */
     private record Put(Subscriber subscriber, Path card, boolean isRelease) {}
 
-    /** @param onSuspended gets the cards that have lost their service, after the commit */
-    SubscriberBatch(TargetClient client, Open5gsClient.Shared shared, URI address, Consumer<List<Path>> onSuspended) {
+    /** @param onRemarks gets what is not in effect, after the commit */
+    SubscriberBatch(TargetClient client, Open5gsClient.Shared shared, URI address, Consumer<List<Remark>> onRemarks) {
         this.client = client;
         this.shared = shared;
         this.address = address;
-        this.onSuspended = onSuspended;
+        this.onRemarks = onRemarks;
     }
 
     @Override
@@ -88,13 +91,41 @@ final class SubscriberBatch implements Batch {
         }
         Database database = client.connect(address);
         checkAddresses(database);
+        requireNoRefusal();
         for (List<String> imsis : Database.portions(List.copyOf(deletes))) {
             delete(database, imsis);
         }
+        requireNoRefusal(); // a card that stays may have an address that another is to get
+
         for (List<String> imsis : Database.portions(List.copyOf(puts.keySet()))) {
             put(database, imsis);
         }
-        onSuspended.accept(List.copyOf(suspended));
+        requireNoRefusal();
+        onRemarks.accept(List.copyOf(remarks));
+    }
+
+    /** The kit then repeats the batch without these cards. */
+    private void requireNoRefusal() throws BackendRefusedException {
+        if (!refused.isEmpty()) {
+            throw BackendRefusedException.ofNodes(refused);
+        }
+    }
+
+    private void refuse(String imsi, String reason) {
+        refused.put(shared.context().origin(Subscriber.key(address, imsi)).orElseThrow(), reason);
+    }
+
+    /** Whether what others have done to a document has to stay. */
+    private boolean keepsDrift(String imsi) {
+        return accepted(imsi).isPresent() && !shared.context().correctsDrift(Subscriber.key(address, imsi));
+    }
+
+    private void noteDrift(String imsi) {
+        remarks.add(new Remark(
+                putOf(imsi).card,
+                Remark.Status.DIFFERS,
+                "Somebody has changed or deleted the subscriber in the database; 'trimtab drift' shows it.",
+                "what the database has"));
     }
 
     private Optional<Subscriber> accepted(String imsi) {
@@ -127,8 +158,9 @@ final class SubscriberBatch implements Batch {
                         .filter(imsi -> !puts.containsKey(imsi) && !deletes.contains(imsi))
                         .forEach(after::add);
                 if (after.size() > 1 && !before.containsAll(after)) {
-                    throw new BackendRefusedException(
-                            "another subscriber in " + address + " has the fixed address " + fixed);
+                    Sets.difference(after, before)
+                            .forEach(imsi -> refuse(
+                                    imsi, "another subscriber in " + address + " has the fixed address " + fixed));
                 }
             }
         }
@@ -142,8 +174,12 @@ final class SubscriberBatch implements Batch {
                     && (accepted(found.imsi()).isPresent()
                             || DocumentWrites.id(found.imsi())
                                     .equals(found.document().get("_id")))) {
-                var _ = found.readOrRefuse();
-                own.add(found);
+                try {
+                    var _ = found.readOrRefuse();
+                    own.add(found);
+                } catch (BackendRefusedException e) {
+                    refuse(found.imsi(), e.reason());
+                }
             }
         }
         shared.context().fence().check();
@@ -165,12 +201,18 @@ final class SubscriberBatch implements Batch {
                 address, imsis.stream().filter(imsi -> accepted(imsi).isEmpty()).toList());
         for (SubscriberDocument found : client.documents(database, imsis).values()) {
             Subscriber wanted = wanted(found.imsi());
-            if (!wanted.isSuspended()) {
-                leftovers.addAll(found.leftovers());
-            }
             if (found.exists()) {
-                update(found, wanted).ifPresent(updates::add);
-                DocumentWrites.raise(found, elsewhere).ifPresent(updates::add);
+                try {
+                    update(found, wanted).ifPresent(updates::add);
+                    DocumentWrites.raise(found, elsewhere).ifPresent(updates::add);
+                    if (!wanted.isSuspended()) {
+                        leftovers.addAll(found.leftovers());
+                    }
+                } catch (BackendRefusedException e) {
+                    refuse(found.imsi(), e.reason());
+                }
+            } else if (keepsDrift(found.imsi())) {
+                noteDrift(found.imsi());
             } else if (!putOf(found.imsi()).isRelease) {
                 missing.add(found.imsi());
             }
@@ -199,16 +241,24 @@ final class SubscriberBatch implements Batch {
         if (accepted.isEmpty()) {
             Adoption.requireSameCard(found, wanted); // it may have appeared since the kit looked
         }
-        if (isRepair && wanted.secrets() == null && !(wanted.keys().equals(held.keys()) && wanted.hasMsisdnOf(held))) {
+        Subscriber next = keepsDrift(found.imsi()) ? wanted.onto(held, accepted.orElseThrow()) : wanted;
+        if (isRepair && next.secrets() == null && !(next.keys().equals(held.keys()) && next.hasMsisdnOf(held))) {
             throw awaitingKeys();
         }
-        if (wanted.isSuspended() && !held.isSuspended()) {
-            suspended.add(putOf(found.imsi()).card);
+        if (!wanted.isHeldBy(next)) {
+            noteDrift(found.imsi());
+        } else if (next.isSuspended()
+                && !(held.isSuspended() && accepted.orElse(held).isSuspended())) {
+            remarks.add(new Remark(
+                    putOf(found.imsi()).card,
+                    Remark.Status.DIFFERS,
+                    ChangeEffects.SESSION_LASTS,
+                    "the session that it has, if any"));
         }
         return DocumentWrites.update(
                 found,
                 held,
-                wanted,
+                next,
                 accepted.filter(before -> !before.msisdn().isEmpty()).isPresent());
     }
 

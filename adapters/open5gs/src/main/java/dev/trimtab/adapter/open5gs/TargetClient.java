@@ -36,8 +36,8 @@ final class TargetClient implements SystemClient {
     private final Connections connections;
     private final Open5gsClient.Shared shared;
 
-    /** The cards that the last write to each database has suspended. */
-    private final Map<URI, List<Path>> suspended = new ConcurrentHashMap<>();
+    /** What is not in effect of the last write to each database. */
+    private final Map<URI, List<Remark>> remarks = new ConcurrentHashMap<>();
 
     private volatile JsonNode configured = MissingNode.getInstance();
 
@@ -136,6 +136,7 @@ final class TargetClient implements SystemClient {
         Database database = connect(endpoint);
         Map<ObjectKey, JsonNode> held = new HashMap<>();
         List<String> missing = new ArrayList<>();
+        Map<Path, String> refused = new HashMap<>();
         for (List<WantedObject> portion : Database.portions(objects)) {
             Map<String, SubscriberDocument> documents = database.read(
                     portion.stream().map(object -> object.key().name()).toList());
@@ -143,22 +144,35 @@ final class TargetClient implements SystemClient {
                 SubscriberDocument found =
                         Objects.requireNonNull(documents.get(object.key().name()));
                 if (isOfOthers(endpoint, found.imsi())) {
-                    throw new BackendRefusedException(object.key() + " belongs to another target");
-                }
-                if (!found.exists()) {
+                    refused.put(object.origin(), object.key() + " belongs to another target");
+                } else if (!found.exists()) {
                     missing.add(found.imsi());
                 } else if (shared.owners()
                         .atAlias(endpoint, found.imsi())
                         .filter(Provenance.CREATED::equals)
                         .isEmpty()) {
-                    held.put(
-                            object.key(),
-                            Adoption.check(found, Subscriber.of(object.body())).body());
+                    try {
+                        held.put(
+                                object.key(),
+                                Adoption.check(found, Subscriber.of(object.body()))
+                                        .body());
+                    } catch (BackendRefusedException e) {
+                        refused.put(object.origin(), e.reason());
+                    }
                 }
             }
         }
         relocation().requireCopied(endpoint, missing);
+        if (!refused.isEmpty()) {
+            throw BackendRefusedException.ofNodes(refused);
+        }
         return held;
+    }
+
+    @Override
+    public boolean isSuspension(WantedObject before, WantedObject after) {
+        return after.body().has("suspended")
+                && isHeld(after.body(), before.body().deepCopy().put("suspended", true));
     }
 
     @Override
@@ -210,7 +224,7 @@ final class TargetClient implements SystemClient {
     }
 
     private SubscriberBatch batch(URI endpoint) {
-        return new SubscriberBatch(this, shared, endpoint, cards -> suspended.put(endpoint, cards));
+        return new SubscriberBatch(this, shared, endpoint, told -> remarks.put(endpoint, told));
     }
 
     @Override
@@ -235,10 +249,7 @@ final class TargetClient implements SystemClient {
 
     @Override
     public List<Remark> remarks(URI system, Supplier<List<WantedObject>> accepted) {
-        return suspended.getOrDefault(system, List.of()).stream()
-                .map(card -> new Remark(
-                        card, Remark.Status.DIFFERS, ChangeEffects.SESSION_LASTS, "the session that it has, if any"))
-                .toList();
+        return remarks.getOrDefault(system, List.of());
     }
 
     @Override

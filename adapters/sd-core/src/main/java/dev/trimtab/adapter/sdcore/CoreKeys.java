@@ -21,7 +21,7 @@ final class CoreKeys {
         var records = new KeyRecords(context.storage());
         this.context = context;
         this.known = new KeysAtCores(api, records, listings);
-        this.writer = new KeyWriter(api, records, known, listings, context.fence());
+        this.writer = new KeyWriter(api, records, known, listings, context);
         this.remarks = new KeyRemarks(known, listings);
     }
 

@@ -3,14 +3,16 @@ package dev.trimtab.adapter.sdcore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
-import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.objects.BulkWriter;
+import dev.trimtab.adapter.kit.objects.ClientContext;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.ObjectKind;
 import dev.trimtab.adapter.kit.objects.WantedObject;
 import dev.trimtab.adapter.sdcore.SubscriberApi.Held;
 import dev.trimtab.connections.Backoff;
+import dev.trimtab.model.Path;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -36,14 +39,14 @@ final class KeyWriter implements BulkWriter {
     private final KeyRecords records;
     private final KeysAtCores known;
     private final Listings listings;
-    private final Fence fence;
+    private final ClientContext context;
 
-    KeyWriter(SubscriberApi api, KeyRecords records, KeysAtCores known, Listings listings, Fence fence) {
+    KeyWriter(SubscriberApi api, KeyRecords records, KeysAtCores known, Listings listings, ClientContext context) {
         this.api = api;
         this.records = records;
         this.known = known;
         this.listings = listings;
-        this.fence = fence;
+        this.context = context;
     }
 
     @Override
@@ -162,14 +165,25 @@ final class KeyWriter implements BulkWriter {
         if (imsis.isEmpty()) {
             return;
         }
+        Map<Path, String> refused = new ConcurrentHashMap<>();
         try {
             SideBySide.run(imsis, imsi -> {
-                fence.check();
-                call.make(imsi);
+                context.fence().check();
+                try {
+                    call.make(imsi);
+                } catch (BackendRefusedException e) {
+                    refused.put(
+                            context.origin(new ObjectKey(Kinds.SIM_KEYS, core, imsi))
+                                    .orElseThrow(() -> e),
+                            e.reason());
+                }
             });
         } finally {
             listings.expire(core);
         }
         records.save();
+        if (!refused.isEmpty()) {
+            throw BackendRefusedException.ofNodes(refused);
+        }
     }
 }

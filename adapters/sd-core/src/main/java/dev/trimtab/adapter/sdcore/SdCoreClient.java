@@ -212,6 +212,11 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
+    public boolean hasSecrets(ObjectKind kind) {
+        return kind.equals(Kinds.SIM_KEYS);
+    }
+
+    @Override
     public boolean isHeld(JsonNode sent, JsonNode held) {
         if (held.path(KeysAtCores.FOREIGN).asBoolean()) {
             return true;

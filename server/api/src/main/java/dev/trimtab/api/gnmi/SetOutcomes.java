@@ -44,11 +44,17 @@ final class SetOutcomes {
         List<TargetResult> answers =
                 waits ? await(result, wait(options), options.getUndoIfRefused() ? principal : null) : List.of();
         var outcome = begin(result).setTransaction(result.index());
-if (options.getSynchronous() || options.getUndoIfRefused()) {
-  for (TargetResult lacking : backends.awaitUnchanged(principal, result, wait(options))) {
-    requireAnswers(new BackendService.Awaited(List.of(lacking), lacking.status() != TargetResult.Status.PENDING), lacking.index());
-    outcome.addTargetsBuilder().setTarget(lacking.target().value()).setRevision(lacking.revision().value()).setStatus(status(lacking));
-  } }
+        if (options.getSynchronous() || options.getUndoIfRefused()) {
+            for (TargetResult lacking : backends.awaitUnchanged(principal, result, wait(options))) {
+                requireAnswers(
+                        new BackendService.Awaited(List.of(lacking), lacking.status() != TargetResult.Status.PENDING),
+                        lacking.index());
+                outcome.addTargetsBuilder()
+                        .setTarget(lacking.target().value())
+                        .setRevision(lacking.revision().value())
+                        .setStatus(status(lacking));
+            }
+        }
         addTargets(outcome, result, answers);
         return outcome.build();
     }
@@ -73,15 +79,17 @@ if (options.getSynchronous() || options.getUndoIfRefused()) {
 
     private List<TargetResult> await(CommitResult result, Duration wait, @Nullable Principal undoing) {
         BackendService.Awaited awaited = backends.await(result, wait, undoing);
-requireAnswers(awaited, result.index());
-return awaited.results(); }
+        requireAnswers(awaited, result.index());
+        return awaited.results();
+    }
 
-private static void requireAnswers(BackendService.Awaited awaited, long transaction) {
+    private static void requireAnswers(BackendService.Awaited awaited, long transaction) {
         awaited.refusal().ifPresent(refused -> {
             throw refused.asException();
         });
         if (!awaited.isComplete()) {
-            throw new Failure.OutcomeUnknown(Long.toString(transaction)).asException(); }
+            throw new Failure.OutcomeUnknown(Long.toString(transaction)).asException();
+        }
     }
 
     private Duration wait(SetOptions options) {

@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest;
 
-import dev.trimtab.southbound.drift.Checked;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.access.audit.AuditLog;
@@ -53,8 +52,9 @@ import dev.trimtab.model.YangResources;
 import dev.trimtab.model.YangSource;
 import dev.trimtab.plugin.aether.v2_1.Aether21Plugin;
 import dev.trimtab.southbound.Backends;
-import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.drift.Drift;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.store.backup.Backups;
 import dev.trimtab.testing.Timeouts;
 import dev.trimtab.workflow.runtime.Library;
@@ -305,7 +305,9 @@ public final class RestFixture implements AutoCloseable {
         }
 
         @Override
-        public List<Checked> drift(TargetId target) { return List.of(new Checked("default", Optional.ofNullable(drift), "")); }
+        public List<Checked> drift(TargetId target) {
+            return List.of(new Checked("default", Optional.ofNullable(drift), ""));
+        }
 
         @Override
         public DeviceConfiguration read(TargetId target, String backend) {

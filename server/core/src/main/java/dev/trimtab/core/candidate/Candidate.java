@@ -1,7 +1,7 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.TargetChange;
@@ -103,7 +103,8 @@ public record Candidate(
                     migrated,
                     rendered.map(Rendered::requested),
                     rendered.map(Rendered::sharesBefore).orElse(Map.of()),
-                    rendered.map(Rendered::ownedLists).orElse(Map.of()), Lineage.NONE);
+                    rendered.map(Rendered::ownedLists).orElse(Map.of()),
+                    Lineage.NONE);
         }
 
         /** The configuration that it builds on, without the transaction and time of that. */
@@ -162,7 +163,8 @@ public record Candidate(
 
     public Map<TargetId, TargetChange> changes() {
         Map<TargetId, TargetChange> changes = new LinkedHashMap<>();
-        parts.forEach((target, part) -> changes.put(target, part.change().with(pending.command().lineageAt(target))));
+        parts.forEach((target, part) ->
+                changes.put(target, part.change().with(pending.command().lineageAt(target))));
         return changes;
     }
 

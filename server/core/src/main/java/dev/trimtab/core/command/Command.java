@@ -1,7 +1,5 @@
 package dev.trimtab.core.command;
 
-import java.util.HashSet;
-import java.util.Set;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
@@ -10,8 +8,10 @@ import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,8 @@ public record Command(
         List<RecordChange> records,
         Source source,
         @Nullable Confirmation confirmation,
-        Map<TargetId, TargetChange> undone, Map<TargetId, Lineage> lineages) {
+        Map<TargetId, TargetChange> undone,
+        Map<TargetId, Lineage> lineages) {
 
     public Command {
         operations = List.copyOf(operations);
@@ -57,7 +58,18 @@ public record Command(
             boolean dryRun,
             List<RecordChange> records,
             Source source) {
-        this(principal, operations, comment, idempotencyKey, expected, dryRun, records, source, null, Map.of(), Map.of());
+        this(
+                principal,
+                operations,
+                comment,
+                idempotencyKey,
+                expected,
+                dryRun,
+                records,
+                source,
+                null,
+                Map.of(),
+                Map.of());
     }
 
     /** A command that undoes nothing. */
@@ -99,7 +111,17 @@ public record Command(
     /** The same as a confirmed commit; as a plain one for null. */
     public Command awaiting(@Nullable Confirmation wanted) {
         return new Command(
-                principal, operations, comment, idempotencyKey, expected, dryRun, records, source, wanted, undone, lineages);
+                principal,
+                operations,
+                comment,
+                idempotencyKey,
+                expected,
+                dryRun,
+                records,
+                source,
+                wanted,
+                undone,
+                lineages);
     }
 
     /** The same as the undo of a transaction with these changes. */
@@ -114,11 +136,23 @@ public record Command(
                 records,
                 source,
                 confirmation,
-                changes, Map.copyOf(Maps.transformValues(changes, Lineage::undoOf)));
+                changes,
+                Map.copyOf(Maps.transformValues(changes, Lineage::undoOf)));
     }
 
     public Command withLineages(Map<TargetId, Lineage> others) {
-        return new Command(principal, operations, comment, idempotencyKey, expected, dryRun, records, source, confirmation, undone, others);
+        return new Command(
+                principal,
+                operations,
+                comment,
+                idempotencyKey,
+                expected,
+                dryRun,
+                records,
+                source,
+                confirmation,
+                undone,
+                others);
     }
 
     public Lineage lineageAt(TargetId target) {
@@ -134,14 +168,29 @@ public record Command(
     /** The same with these records in place of its own. */
     public Command with(List<RecordChange> others) {
         return new Command(
-                principal, operations, comment, idempotencyKey, expected, dryRun, others, source, confirmation, undone, lineages);
+                principal,
+                operations,
+                comment,
+                idempotencyKey,
+                expected,
+                dryRun,
+                others,
+                source,
+                confirmation,
+                undone,
+                lineages);
     }
 
     /** The same as a dry run. */
     public Command asDryRun() {
-        return new Command(principal, operations, comment, "", expected, true, List.of(), source, confirmation, undone, lineages);
+        return new Command(
+                principal, operations, comment, "", expected, true, List.of(), source, confirmation, undone, lineages);
     }
 
-/** The targets of its operations and of its expected revisions. */
-public Set<TargetId> targets() { Set<TargetId> targets = new HashSet<>(expected.keySet()); operations.forEach(operation -> targets.add(operation.target())); return targets; }
+    /** The targets of its operations and of its expected revisions. */
+    public Set<TargetId> targets() {
+        Set<TargetId> targets = new HashSet<>(expected.keySet());
+        operations.forEach(operation -> targets.add(operation.target()));
+        return targets;
+    }
 }

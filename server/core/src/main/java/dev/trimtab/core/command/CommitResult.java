@@ -1,6 +1,5 @@
 package dev.trimtab.core.command;
 
-import java.util.Set;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Revision;
@@ -8,6 +7,7 @@ import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The result of a command.
@@ -32,7 +32,8 @@ public record CommitResult(
         boolean isUndo,
         List<Objection> objections,
         Map<TargetId, Revision> hidden,
-        Notices notices, Set<TargetId> named) {
+        Notices notices,
+        Set<TargetId> named) {
     public CommitResult {
         targets = Map.copyOf(targets);
         allocated = List.copyOf(allocated);
@@ -69,9 +70,11 @@ public record CommitResult(
         return new CommitResult(index, time, targets, allocated, effects, isUndo, others, hidden, notices, named);
     }
 
-    public CommitResult withNamed(Set<TargetId> others) { return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, hidden, notices, others); }
+    public CommitResult withNamed(Set<TargetId> others) {
+        return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, hidden, notices, others);
+    }
 
-public CommitResult withNotices(Notices others) {
+    public CommitResult withNotices(Notices others) {
         return new CommitResult(index, time, targets, allocated, effects, isUndo, objections, hidden, others, named);
     }
 

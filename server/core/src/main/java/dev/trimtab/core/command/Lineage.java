@@ -1,9 +1,10 @@
 package dev.trimtab.core.command;
 
+import com.google.common.base.Splitter;
+import dev.trimtab.model.Revision;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.trimtab.model.Revision;
-import com.google.common.base.Splitter;
+
 /**
  * How a change of one target came about, as far as its delivery depends on that. It is stored with the transaction. Source: ADR 130.
  *
@@ -11,7 +12,8 @@ import com.google.common.base.Splitter;
  * @param importedFrom the backend that the values were read from, also for the undo of that; empty if unknown, and null for other changes
  * @param isTimed whether it was made as a confirmed commit
  */
-public record Lineage(boolean isUndo, Revision undone, @Nullable String importedFrom, boolean isTimed) {
+public record Lineage(
+        boolean isUndo, Revision undone, @Nullable String importedFrom, boolean isTimed) {
     public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false);
     public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false);
 
@@ -37,11 +39,19 @@ public record Lineage(boolean isUndo, Revision undone, @Nullable String imported
 
     /** The stored form. */
     public String text() {
-        return ((isUndo ? " undo=" + undone.value() : "") + (importedFrom == null ? "" : " import=" + importedFrom) + (isTimed ? " timed=true" : "")).strip();
+        return ((isUndo ? " undo=" + undone.value() : "")
+                        + (importedFrom == null ? "" : " import=" + importedFrom)
+                        + (isTimed ? " timed=true" : ""))
+                .strip();
     }
 
     public static Lineage parse(String text) {
-        Map<String, String> words = Splitter.on(' ').omitEmptyStrings().withKeyValueSeparator('=').split(text);
-        return new Lineage(words.containsKey("undo"), new Revision(Long.parseLong(words.getOrDefault("undo", "0"))), words.get("import"), words.containsKey("timed"));
+        Map<String, String> words =
+                Splitter.on(' ').omitEmptyStrings().withKeyValueSeparator('=').split(text);
+        return new Lineage(
+                words.containsKey("undo"),
+                new Revision(Long.parseLong(words.getOrDefault("undo", "0"))),
+                words.get("import"),
+                words.containsKey("timed"));
     }
 }

@@ -1,9 +1,9 @@
 package dev.trimtab.core.command;
 
-import java.util.stream.Stream;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the author of a command is told beside its difference, as far as they may read it. It is not stored. */
@@ -30,5 +30,7 @@ public record Notices(List<String> warnings, List<Transfer> transfers, List<Inef
         ineffective = List.copyOf(ineffective);
     }
 
-public Notices withWarning(String warning) { return new Notices(Stream.concat(warnings.stream(), Stream.of(warning)).toList(), transfers, ineffective); }
+    public Notices withWarning(String warning) {
+        return new Notices(Stream.concat(warnings.stream(), Stream.of(warning)).toList(), transfers, ineffective);
+    }
 }

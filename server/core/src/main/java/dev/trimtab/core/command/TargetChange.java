@@ -34,7 +34,8 @@ public record TargetChange(
         Optional<Migrated> migrated,
         Optional<List<Edit>> requested,
         Map<String, Boolean> sharesBefore,
-        Map<Path, Set<String>> ownedLists, Lineage lineage) {
+        Map<Path, Set<String>> ownedLists,
+        Lineage lineage) {
     /** In {@code sharesBefore}, if the renderer has replaced the output of an earlier release, or has brought that back. It names no node. */
     public static final String REDEPLOYED = "/";
 
@@ -63,7 +64,9 @@ public record TargetChange(
     }
 
     public TargetChange with(Lineage other) {
-        return other.equals(lineage) ? this : new TargetChange(model, revision, edits, migrated, requested, sharesBefore, ownedLists, other);
+        return other.equals(lineage)
+                ? this
+                : new TargetChange(model, revision, edits, migrated, requested, sharesBefore, ownedLists, other);
     }
 
     /** A change that is only shown. */

@@ -1,11 +1,9 @@
 package dev.trimtab.core.log;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 /** The bytes of a {@link Table}'s values. They are stored data: what a release has written must stay readable. */
 public record Codec<T>(Function<T, byte[]> encode, BiFunction<String, byte[], T> decode) {
@@ -59,14 +59,24 @@ public record Codec<T>(Function<T, byte[]> encode, BiFunction<String, byte[], T>
         return new Codec<>(write.andThen(tree.encode), (id, bytes) -> read.apply(id, tree.decode.apply(id, bytes)));
     }
 
-/** The same with gzip. */
-public Codec<T> compressed() {
-  return new Codec<>(value -> {
-      var bytes = new ByteArrayOutputStream();
-      try (var out = new GZIPOutputStream(bytes)) { out.write(encode.apply(value)); } catch (IOException e) { throw new UncheckedIOException("writing to memory failed", e); }
-      return bytes.toByteArray();
-  }, (id, bytes) -> {
-      try (var in = new GZIPInputStream(new ByteArrayInputStream(bytes))) { return decode.apply(id, in.readAllBytes()); } catch (IOException e) { throw new UncheckedIOException("the record '" + id + "' cannot be read", e); }
-  });
-}
+    /** The same with gzip. */
+    public Codec<T> compressed() {
+        return new Codec<>(
+                value -> {
+                    var bytes = new ByteArrayOutputStream();
+                    try (var out = new GZIPOutputStream(bytes)) {
+                        out.write(encode.apply(value));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException("writing to memory failed", e);
+                    }
+                    return bytes.toByteArray();
+                },
+                (id, bytes) -> {
+                    try (var in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+                        return decode.apply(id, in.readAllBytes());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException("the record '" + id + "' cannot be read", e);
+                    }
+                });
+    }
 }

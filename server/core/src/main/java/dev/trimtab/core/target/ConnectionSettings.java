@@ -1,13 +1,13 @@
 package dev.trimtab.core.target;
 
-import java.util.Objects;
-import java.util.TreeSet;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -115,10 +115,7 @@ final class DestructiveEffects {
                 effects.addAll(removals.getOrDefault(target, List.of()));
             } else if (backends.mayHaveEffects(target) && part.migrated().isEmpty()) {
                 effects.addAll(backends.ofChange(
-                        part.before(),
-                        part.after(),
-                        command.isUndoAtBackends(),
-                        command.confirmation() != null));
+                        part.before(), part.after(), command.isUndoAtBackends(), command.confirmation() != null));
             }
         });
         return effects;

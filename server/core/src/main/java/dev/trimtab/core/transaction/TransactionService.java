@@ -69,7 +69,7 @@ public final class TransactionService implements AutoCloseable {
     private final PreviewService previews;
     private final RollbackService rollbacks;
     private final EarlierTargets earlierTargets;
-private final Models models;
+    private final Models models;
     private final Plugins plugins;
     private final VisibleFailures failures;
     private final Targets targets;
@@ -143,9 +143,11 @@ private final Models models;
         return previews;
     }
 
-    public EarlierTargets earlierTargets() { return earlierTargets; }
+    public EarlierTargets earlierTargets() {
+        return earlierTargets;
+    }
 
-public RollbackService rollbacks() {
+    public RollbackService rollbacks() {
         return rollbacks;
     }
 

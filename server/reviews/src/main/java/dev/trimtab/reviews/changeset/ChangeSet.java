@@ -35,7 +35,14 @@ import org.jspecify.annotations.Nullable;
  * @param next number of the next change; no number is given twice
  * @param lineages of an undo or an import that waits for its approval
  */
-public record ChangeSet(String id, String title, Instant created, Instant edited, long next, List<Change> changes, Map<TargetId, Lineage> lineages) {
+public record ChangeSet(
+        String id,
+        String title,
+        Instant created,
+        Instant edited,
+        long next,
+        List<Change> changes,
+        Map<TargetId, Lineage> lineages) {
     /** How long after its last edit it is kept. */
     public static final Duration LIFETIME = Duration.ofDays(30);
 
@@ -126,7 +133,8 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
                 created,
                 edited,
                 next,
-                changes.stream().map(change -> change.erased(eraser)).toList(), lineages);
+                changes.stream().map(change -> change.erased(eraser)).toList(),
+                lineages);
     }
 
     /** Its size in the store. */
@@ -209,5 +217,7 @@ public record ChangeSet(String id, String title, Instant created, Instant edited
         return new ChangeSet(id, title, created, time, next, changes, lineages);
     }
 
-ChangeSet withLineages(Map<TargetId, Lineage> others) { return new ChangeSet(id, title, created, edited, next, changes, others); }
+    ChangeSet withLineages(Map<TargetId, Lineage> others) {
+        return new ChangeSet(id, title, created, edited, next, changes, others);
+    }
 }

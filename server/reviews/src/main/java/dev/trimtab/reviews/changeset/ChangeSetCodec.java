@@ -1,10 +1,10 @@
 package dev.trimtab.reviews.changeset;
 
-import dev.trimtab.core.command.Lineage;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
@@ -29,9 +29,9 @@ final class ChangeSetCodec {
     private static final String SECRET = "secret ";
 
     /** Begins the name of a member that has a lineage; its target follows. */
-private static final String LINEAGE = "lineage ";
+    private static final String LINEAGE = "lineage ";
 
-private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON = new JsonFactory();
 
     private ChangeSetCodec() {}
 
@@ -44,8 +44,11 @@ private static final JsonFactory JSON = new JsonFactory();
             out.writeStringField("created", set.created().toString());
             out.writeStringField("title", set.title());
             out.writeNumberField("next", set.next());
-            for (var lineage : new TreeMap<>(set.lineages()).entrySet()) { out.writeStringField(LINEAGE + lineage.getKey(), lineage.getValue().text()); }
-out.writeArrayFieldStart("changes");
+            for (var lineage : new TreeMap<>(set.lineages()).entrySet()) {
+                out.writeStringField(
+                        LINEAGE + lineage.getKey(), lineage.getValue().text());
+            }
+            out.writeArrayFieldStart("changes");
             for (ChangeSet.Change change : set.changes()) {
                 write(change, out);
             }
@@ -122,7 +125,7 @@ out.writeArrayFieldStart("changes");
     private static ChangeSet decode(String id, JsonParser in) throws IOException {
         Map<String, String> texts = new HashMap<>();
         List<ChangeSet.Change> changes = new ArrayList<>();
-Map<TargetId, Lineage> lineages = new HashMap<>();
+        Map<TargetId, Lineage> lineages = new HashMap<>();
         in.nextToken();
         while (in.nextToken() == JsonToken.FIELD_NAME) {
             String name = in.currentName();
@@ -130,7 +133,9 @@ Map<TargetId, Lineage> lineages = new HashMap<>();
                 while (in.nextToken() == JsonToken.START_OBJECT) {
                     changes.add(change(in));
                 }
-            } else if (name.startsWith(LINEAGE)) { lineages.put(new TargetId(name.substring(LINEAGE.length())), Lineage.parse(in.getText())); } else {
+            } else if (name.startsWith(LINEAGE)) {
+                lineages.put(new TargetId(name.substring(LINEAGE.length())), Lineage.parse(in.getText()));
+            } else {
                 texts.put(name, in.getText());
             }
         }
@@ -144,7 +149,8 @@ Map<TargetId, Lineage> lineages = new HashMap<>();
                 Instant.parse(text("created", texts)),
                 Instant.parse(text("edited", texts)),
                 Long.parseLong(text("next", texts)),
-                changes, lineages);
+                changes,
+                lineages);
     }
 
     private static ChangeSet.Change change(JsonParser in) throws IOException {

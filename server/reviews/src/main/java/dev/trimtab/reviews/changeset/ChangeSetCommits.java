@@ -90,6 +90,7 @@ record ChangeSetCommits(Drafts drafts, Reviews reviews, TransactionService trans
                         expected,
                         commit.dryRun(),
                         commit.dryRun() ? List.of() : List.of(RecordChange.remove(draft.record())))
-                .withLineages(draft.set().lineages()).awaiting(commit.confirmation());
+                .withLineages(draft.set().lineages())
+                .awaiting(commit.confirmation());
     }
 }

@@ -1,12 +1,11 @@
 package dev.trimtab.reviews.changeset;
 
-import java.util.HashMap;
-import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
@@ -25,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -177,8 +177,11 @@ public final class ChangeSets {
                         .asException();
             }
             if (!draft.set().lineages().isEmpty()) {
- throw new Failure.FailedPrecondition("change set " + id + " is an undo or an import, and cannot be edited; commit or discard it").asException(); }
- ChangeSet next = change.apply(draft.set()).editedAt(clock.instant());
+                throw new Failure.FailedPrecondition("change set " + id
+                                + " is an undo or an import, and cannot be edited; commit or discard it")
+                        .asException();
+            }
+            ChangeSet next = change.apply(draft.set()).editedAt(clock.instant());
             byte[] text = ChangeSetCodec.encode(next);
             checkBounds(owner.subject(), next, text.length);
             if (drafts.replace(draft, text)) {
@@ -218,11 +221,16 @@ public final class ChangeSets {
 
     /** Adds the operations of a command. An undo stays an undo, and an import an import. */
     public void add(String id, Command command) {
-        List<Operation> operations = command.operations().stream().filter(operation -> !(operation instanceof Operation.Require)).toList();
+        List<Operation> operations = command.operations().stream()
+                .filter(operation -> !(operation instanceof Operation.Require))
+                .toList();
         Map<TargetId, Lineage> lineages = new HashMap<>();
         operations.forEach(one -> lineages.computeIfAbsent(one.target(), command.awaiting(null)::lineageAt));
         lineages.values().removeIf(Lineage.NONE::equals);
-        edit(command.principal(), id, set -> editor.with(command.principal(), set, operations).withLineages(lineages));
+        edit(
+                command.principal(),
+                id,
+                set -> editor.with(command.principal(), set, operations).withLineages(lineages));
     }
 
     /** Takes one change out. */

@@ -63,7 +63,11 @@ final class Reviews {
             return known;
         }
         ChangeSet set = draft.set();
-        Preview preview = transactions.previews().preview(new Command(principal, set.operations()).withLineages(set.lineages()).asDryRun());
+        Preview preview = transactions
+                .previews()
+                .preview(new Command(principal, set.operations())
+                        .withLineages(set.lineages())
+                        .asDryRun());
         var review = new Review(set, preview, conflicts(principal, set, preview));
         if (review.mistakes().stream().noneMatch(mistake -> mistake.failure() instanceof Failure.Unavailable)) {
             reviews.put(key, review);

@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.apply;
 
-import dev.trimtab.southbound.plan.Plan;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,21 +23,33 @@ import java.util.stream.Stream;
  * @param drifted the configured nodes at which an undo has given it its own value back
  * @param isUnread whether it could not be read back
  */
-public record Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind, List<Path> drifted, boolean isUnread) {
+public record Evidence(
+        List<Path> differing,
+        List<Path> unknown,
+        Map<Path, LeftBehind> leftBehind,
+        List<Path> drifted,
+        boolean isUnread) {
     public static final Evidence NONE = new Evidence(List.of(), List.of(), Map.of());
 
-    public Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) { this(differing, unknown, leftBehind, List.of(), false); }
+    public Evidence(List<Path> differing, List<Path> unknown, Map<Path, LeftBehind> leftBehind) {
+        this(differing, unknown, leftBehind, List.of(), false);
+    }
 
-/** What is known of a plan without reading the backend. */
-public static Evidence of(Plan plan) { return new Evidence(List.of(), List.of(), plan.leftBehind(), plan.restoration().drifted(), false); }
+    /** What is known of a plan without reading the backend. */
+    public static Evidence of(Plan plan) {
+        return new Evidence(
+                List.of(), List.of(), plan.leftBehind(), plan.restoration().drifted(), false);
+    }
 
-public Evidence and(Evidence later) {
+    public Evidence and(Evidence later) {
         Map<Path, LeftBehind> all = new LinkedHashMap<>(leftBehind);
         all.putAll(later.leftBehind);
         return new Evidence(
                 Stream.concat(differing.stream(), later.differing.stream()).toList(),
                 Stream.concat(unknown.stream(), later.unknown.stream()).toList(),
-                all, Stream.concat(drifted.stream(), later.drifted.stream()).toList(), isUnread || later.isUnread);
+                all,
+                Stream.concat(drifted.stream(), later.drifted.stream()).toList(),
+                isUnread || later.isUnread);
     }
 
     /** The part that is about the edits of one transaction. */
@@ -46,12 +58,21 @@ public Evidence and(Evidence later) {
         return new Evidence(
                 differing.stream().filter(isTouched).toList(),
                 unknown.stream().filter(isTouched).toList(),
-                Maps.filterKeys(leftBehind, isTouched::test), drifted.stream().filter(isTouched).toList(), isUnread);
+                Maps.filterKeys(leftBehind, isTouched::test),
+                drifted.stream().filter(isTouched).toList(),
+                isUnread);
     }
 
     public TargetResult.Status status() {
-        if (!differing.isEmpty() || leftBehind.containsValue(LeftBehind.KEPT)) { return TargetResult.Status.DIFFERS; }
-return isUnread || !unknown.isEmpty() || leftBehind.containsValue(LeftBehind.NOT_SHOWN) || leftBehind.containsValue(LeftBehind.UNRESTORED) ? TargetResult.Status.NOT_VERIFIED : TargetResult.Status.APPLIED;
+        if (!differing.isEmpty() || leftBehind.containsValue(LeftBehind.KEPT)) {
+            return TargetResult.Status.DIFFERS;
+        }
+        return isUnread
+                        || !unknown.isEmpty()
+                        || leftBehind.containsValue(LeftBehind.NOT_SHOWN)
+                        || leftBehind.containsValue(LeftBehind.UNRESTORED)
+                ? TargetResult.Status.NOT_VERIFIED
+                : TargetResult.Status.APPLIED;
     }
 
     /** For the transaction; empty if the device has all of it. It names paths and no values, which a reader may have no right to. */
@@ -70,8 +91,13 @@ return isUnread || !unknown.isEmpty() || leftBehind.containsValue(LeftBehind.NOT
         if (!unknown.isEmpty()) {
             parts.add(StateReport.NOT_SHOWN + StateReport.listed(unknown));
         }
-        if (!drifted.isEmpty()) { parts.add("the device has its earlier value, and not the configured one, at " + StateReport.listed(drifted)); }
-if (isUnread) { parts.add("the device has confirmed it, and could not be read back"); }
-return (status() == TargetResult.Status.DIFFERS ? TargetResult.NOT_AS_SENT : "") + String.join("; ", parts);
+        if (!drifted.isEmpty()) {
+            parts.add(
+                    "the device has its earlier value, and not the configured one, at " + StateReport.listed(drifted));
+        }
+        if (isUnread) {
+            parts.add("the device has confirmed it, and could not be read back");
+        }
+        return (status() == TargetResult.Status.DIFFERS ? TargetResult.NOT_AS_SENT : "") + String.join("; ", parts);
     }
 }

@@ -1,10 +1,5 @@
 package dev.trimtab.southbound.apply;
 
-import dev.trimtab.southbound.plan.Plan;
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.diff.LeafListValues;
-import dev.trimtab.southbound.observe.OptionalReads;
-import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -20,17 +15,22 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
-import dev.trimtab.southbound.observe.Additions;
 import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.LeafListValues;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.StaleNodes;
+import dev.trimtab.southbound.observe.Additions;
 import dev.trimtab.southbound.observe.Comparison;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.OptionalReads;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.observe.Read;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.DeviceMemory.Fact;
 import dev.trimtab.southbound.records.DeviceMemory.Kind;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.observe.HashedLeaves;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.diff.StaleNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,7 +45,6 @@ import java.util.stream.Stream;
  * read that fails never fails the change. Not thread-safe. Source: ADR 115.
  */
 public final class ReadBack {
-    
 
     private final BackendContext context;
     private final Backend backend;
@@ -61,7 +60,7 @@ public final class ReadBack {
     public record Before(List<Path> places, Optional<PresentTree> present) {}
 
     public ReadBack(BackendContext context, Backend backend, OptionalReads reads) {
-this.reads = reads;
+        this.reads = reads;
         this.context = context;
         this.backend = backend;
         this.memory = context.memory();
@@ -69,7 +68,7 @@ this.reads = reads;
 
     /** Reads only where the change creates an entry or sets a password. What is new there afterwards is the device's own. */
     public Before before(Plan plan) {
-TargetSnapshot intended = plan.to();
+        TargetSnapshot intended = plan.to();
         List<Path> places = plan.from().isEmpty()
                         || (plan.isWhole() && !memory.within(Path.ROOT).isEmpty())
                 ? plan.places()
@@ -77,9 +76,14 @@ TargetSnapshot intended = plan.to();
                         .flatMap(place -> fillable(intended, plan, place))
                         .distinct()
                         .toList();
-        
+
         return new Before(
-                places, places.isEmpty() ? Optional.empty() : read(() -> plan.isWhole() ? plan.reads().all(ours(intended, plan), intended) : plan.reads().beforeWriting(places, intended)));
+                places,
+                places.isEmpty()
+                        ? Optional.empty()
+                        : read(() -> plan.isWhole()
+                                ? plan.reads().all(ours(intended, plan), intended)
+                                : plan.reads().beforeWriting(places, intended)));
     }
 
     /** OpenConfig's devices take {@code password}, and show {@code password-hashed} beside it. */
@@ -104,7 +108,7 @@ TargetSnapshot intended = plan.to();
     private record Reading(Evidence evidence, List<Fact> facts) {}
 
     public Evidence after(Plan plan, Before before) throws BackendUnavailableException, InterruptedException {
-TargetSnapshot intended = plan.to();
+        TargetSnapshot intended = plan.to();
         Optional<Reading> reading = compare(intended, plan, before);
         Duration lag = backend.habits().lag();
         if (!lag.isZero() && reading.filter(this::isSurprising).isPresent()) {
@@ -112,7 +116,12 @@ TargetSnapshot intended = plan.to();
             reading = compare(intended, plan, before);
         }
         boolean isRead = reading.isPresent();
-        Evidence evidence = new Evidence(List.of(), List.of(), unremoved(intended, plan), plan.restoration().drifted(), !isRead && context.connection().drift().readsBack())
+        Evidence evidence = new Evidence(
+                        List.of(),
+                        List.of(),
+                        unremoved(intended, plan),
+                        plan.restoration().drifted(),
+                        !isRead && context.connection().drift().readsBack())
                 .and(reading.map(Reading::evidence).orElse(Evidence.NONE));
         memory.replace(
                 plan.places().stream()
@@ -152,7 +161,8 @@ TargetSnapshot intended = plan.to();
         List<Path> places =
                 Stream.concat(plan.places().stream(), before.places().stream()).toList();
         var device = new DeviceReads(backend);
-PresentTree present = read(() -> plan.isWhole() ? device.all(ours(intended, plan), intended) : device.at(places, intended))
+        PresentTree present = read(() ->
+                        plan.isWhole() ? device.all(ours(intended, plan), intended) : device.at(places, intended))
                 .orElse(null);
         if (present == null) {
             return Optional.empty();
@@ -312,5 +322,9 @@ PresentTree present = read(() -> plan.isWhole() ? device.all(ours(intended, plan
         return Stream.concat(plan.from().stream(), Stream.of(intended)).toList();
     }
 
-private Optional<PresentTree> read(Read<PresentTree> read) { return context.connection().drift().readsBack() ? reads.read(read).filter(PresentTree::isUnderstood) : Optional.empty(); }
+    private Optional<PresentTree> read(Read<PresentTree> read) {
+        return context.connection().drift().readsBack()
+                ? reads.read(read).filter(PresentTree::isUnderstood)
+                : Optional.empty();
+    }
 }

@@ -1,29 +1,38 @@
 package dev.trimtab.southbound.apply;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.plan.Goal;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.function.LongPredicate;
-import dev.trimtab.model.Revision;
 import dev.trimtab.core.log.Skipped;
-import java.util.stream.Stream;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.records.BackendContext;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Records a backend's answers as the results of transactions. */
 public record ResultRecorder(BackendContext context, Backlog backlog) {
     private static final Logger log = LoggerFactory.getLogger(ResultRecorder.class);
 
     /** The device waits for a confirmation. The result is isolated, so that the store keeps the revision before it. */
     public void provisional(TargetSnapshot sent, Evidence evidence) throws InterruptedException {
-        add(Stream.of(result(sent.transaction(), sent.revision(), evidence.status(), joined(evidence.remark(), TimedCommit.SENT)).isolated()));
+        add(Stream.of(result(
+                        sent.transaction(),
+                        sent.revision(),
+                        evidence.status(),
+                        joined(evidence.remark(), TimedCommit.SENT))
+                .isolated()));
     }
 
     /** Whether a confirmation of the same revision would replace a refusal. */
     public boolean isUnconfirmed(TargetSnapshot sent) {
-        return context.results().noted(sent.transaction(), context.id()).filter(noted -> !noted.status().isConfirmation() && !noted.isIsolated()).isPresent();
+        return context.results()
+                .noted(sent.transaction(), context.id())
+                .filter(noted -> !noted.status().isConfirmation() && !noted.isIsolated())
+                .isPresent();
     }
 
     /** Records the results of single transactions, whatever becomes of the others. */
@@ -31,37 +40,67 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
         List<Revision> carried = steps.isEmpty() ? List.of() : backlog.carriedBy(sent.revision());
         add(steps.stream().filter(step -> carried.contains(step.revision())).map(step -> {
             Evidence own = evidence.about(step.touched());
-            return result(step.transaction(), step.revision(), own.status(), own.remark()).isolated();
+            return result(step.transaction(), step.revision(), own.status(), own.remark())
+                    .isolated();
         }));
     }
 
     /** @param refusals of single transactions on the way, which are recorded together with it */
-    public void confirmed(Goal goal, Evidence all, String remark, Stream<TargetResult> refusals) throws InterruptedException {
+    public void confirmed(Goal goal, Evidence all, String remark, Stream<TargetResult> refusals)
+            throws InterruptedException {
         TargetSnapshot sent = goal.to();
         Revision revision = sent.revision();
         List<Backlog.Step> steps = goal.steps();
-        arrived(sent, steps.stream().filter(step -> step.revision().compareTo(revision) < 0 && !all.about(step.touched()).remark().isEmpty()).toList(), all);
-        Evidence own = steps.stream().filter(step -> step.revision().equals(revision) && !step.touched().isEmpty()).findFirst().map(step -> all.about(step.touched())).orElse(all);
+        arrived(
+                sent,
+                steps.stream()
+                        .filter(step -> step.revision().compareTo(revision) < 0
+                                && !all.about(step.touched()).remark().isEmpty())
+                        .toList(),
+                all);
+        Evidence own = steps.stream()
+                .filter(step ->
+                        step.revision().equals(revision) && !step.touched().isEmpty())
+                .findFirst()
+                .map(step -> all.about(step.touched()))
+                .orElse(all);
         Revision first = steps.isEmpty() ? revision : steps.getFirst().revision();
-        var confirmation = result(sent.transaction(), revision, own.status(), joined(own.remark(), remark)).skipping(Skipped.before(revision, backlog.carriedBy(revision)));
-        add(Stream.concat(Stream.of(confirmation), refusals.filter(refusal -> refusal.revision().compareTo(first) >= 0)));
-        log.atInfo().addKeyValue("target", context.id()).addKeyValue("transaction", sent.transaction()).addKeyValue("revision", revision.value())
-           .log(own.status() == TargetResult.Status.APPLIED ? "applied by the backend" : "accepted by the backend");
+        var confirmation = result(sent.transaction(), revision, own.status(), joined(own.remark(), remark))
+                .skipping(Skipped.before(revision, backlog.carriedBy(revision)));
+        add(Stream.concat(
+                Stream.of(confirmation),
+                refusals.filter(refusal -> refusal.revision().compareTo(first) >= 0)));
+        log.atInfo()
+                .addKeyValue("target", context.id())
+                .addKeyValue("transaction", sent.transaction())
+                .addKeyValue("revision", revision.value())
+                .log(
+                        own.status() == TargetResult.Status.APPLIED
+                                ? "applied by the backend"
+                                : "accepted by the backend");
     }
 
-    private static String joined(String one, String other) { return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other; }
+    private static String joined(String one, String other) {
+        return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
+    }
 
     /** @param hasArrived selects the transactions that the backend has all the same */
     public void refused(Goal goal, String reason, LongPredicate hasArrived) throws InterruptedException {
         TargetSnapshot sent = goal.to();
-        Stream<Backlog.Step> earlier = goal.steps().stream().skip(Math.max(0, goal.steps().size() - TargetResult.KEPT)).filter(step -> step.revision().compareTo(sent.revision()) < 0);
+        Stream<Backlog.Step> earlier = goal.steps().stream()
+                .skip(Math.max(0, goal.steps().size() - TargetResult.KEPT))
+                .filter(step -> step.revision().compareTo(sent.revision()) < 0);
         add(Stream.concat(earlier, Stream.of(new Backlog.Step(sent.revision(), sent.transaction(), List.of())))
-            .filter(step -> !hasArrived.test(step.transaction())).map(step -> result(step.transaction(), step.revision(), TargetResult.Status.REFUSED, reason)));
+                .filter(step -> !hasArrived.test(step.transaction()))
+                .map(step -> result(step.transaction(), step.revision(), TargetResult.Status.REFUSED, reason)));
     }
 
     public TargetResult result(long transaction, Revision revision, TargetResult.Status status, String message) {
-        return new TargetResult(context.id(), transaction, revision, status, context.clock().instant(), message);
+        return new TargetResult(
+                context.id(), transaction, revision, status, context.clock().instant(), message);
     }
 
-    public void add(Stream<TargetResult> results) throws InterruptedException { context.results().add(results.filter(result -> result.index() > 0).toList()); }
+    public void add(Stream<TargetResult> results) throws InterruptedException {
+        context.results().add(results.filter(result -> result.index() > 0).toList());
+    }
 }

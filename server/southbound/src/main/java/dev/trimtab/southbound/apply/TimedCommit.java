@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.apply;
 
-import dev.trimtab.southbound.records.BackendContext;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -19,6 +18,7 @@ import dev.trimtab.southbound.backend.RollbackTimer;
 import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.BackendContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

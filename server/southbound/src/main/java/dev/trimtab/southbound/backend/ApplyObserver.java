@@ -10,8 +10,8 @@ public interface ApplyObserver {
 
     enum Outcome {
         APPLIED,
-/** The backend has taken it, and is not known to have it in effect. */
-ACCEPTED,
+        /** The backend has taken it, and is not known to have it in effect. */
+        ACCEPTED,
         REFUSED,
         UNREACHABLE
     }
@@ -29,6 +29,4 @@ ACCEPTED,
      * @param transactions that it carries, the newest last; none if it only repeats what the backend was given
      */
     Attempt begin(BackendId backend, List<Long> transactions);
-
-
 }

@@ -221,6 +221,11 @@ public interface Backend extends AutoCloseable {
         return Optional.of(Forecast.NONE);
     }
 
+    /** Present for an adapter that compares its systems; known as {@link #features} are. */
+    default Optional<Systems> systems() {
+        return Optional.empty();
+    }
+
     /** Present for an adapter that reads its systems in the terms of the model; known as {@link #features} are. */
     default Optional<Inspection> inspection() {
         return Optional.empty();

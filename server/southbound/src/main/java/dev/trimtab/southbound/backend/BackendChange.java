@@ -25,8 +25,15 @@ public record BackendChange(
      * The flags that keep an adapter from destroying something by accident. Source: ADR 86.
      *
      * @param name of the configuration that the change leads to
+     * @param deleted with an undo, what other transactions on the way have deleted
      */
-    public record Marks(String name, boolean isUndo, boolean isUnconfirmed, long revision) {}
+    public record Marks(
+            String name,
+            boolean isUndo,
+            boolean isUnconfirmed,
+            long revision,
+            List<Path> deleted,
+            boolean reportsDrift) {}
 
     /** The transaction that led to a change. */
     public record Origin(long transaction, String author, String comment, Instant time) {}

@@ -27,12 +27,6 @@ public interface Inspection {
     /** How far the import is that is under way, as a line for people; empty if the adapter does not tell. */
     String progress() throws BackendUnavailableException;
 
-    /** The drift of the systems from the configuration that the adapter confirmed last. */
-    List<Difference> drift() throws BackendRefusedException, BackendUnavailableException;
-
-    /** Makes the next Set correct the drift. */
-    void prepareCorrection() throws BackendRefusedException, BackendUnavailableException;
-
     /** The configuration that an import would produce from the present one. */
     Discovery discover(String present) throws BackendRefusedException, BackendUnavailableException;
 

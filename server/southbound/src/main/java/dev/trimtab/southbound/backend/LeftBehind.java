@@ -5,7 +5,7 @@ public enum LeftBehind {
     SHARED("still on the device, which has or may have configuration of others in it"),
     NOT_SHOWN("may still be on the device, which does not show it"),
     UNRESTORED("left as it is on the device, since its earlier value is unknown or was refused"),
-KEPT("still on the device, although it confirmed the delete");
+    KEPT("still on the device, although it confirmed the delete");
 
     private final String words;
 

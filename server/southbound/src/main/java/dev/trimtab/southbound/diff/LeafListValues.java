@@ -1,23 +1,24 @@
 package dev.trimtab.southbound.diff;
 
 import dev.trimtab.claims.Claims;
-import java.util.stream.Collectors;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.claims.WithoutRendered;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
-import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
-import java.util.List;
 import dev.trimtab.engine.schema.Match;
-import dev.trimtab.claims.NodeKey;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import java.util.Optional;
 import dev.trimtab.engine.schema.SchemaNode;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.claims.WithoutRendered;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
 /** Tells our values in a leaf-list from those of others. */
 public final class LeafListValues {
-private LeafListValues() {}
+    private LeafListValues() {}
 
     /** Whether a node is a leaf-list in which only services have values, and that none of them owns. */
     public static boolean isShared(Match node, Claims claims) {
@@ -41,9 +42,16 @@ private LeafListValues() {}
         return without(list, sent(list.instance(), ours));
     }
 
-    public static Optional<NormalizedNode> without(Match list, Set<String> sent) { SchemaNode schema = list.instance().schema(); List<?> others = values(list.node()) .filter(value -> !sent.contains(text(schema, value))) .toList(); return Optional.<NormalizedNode>of(LeafLists.node(schema, others)) .filter(node -> !others.isEmpty() && !Nodes.isDefault(schema, node)); }
+    public static Optional<NormalizedNode> without(Match list, Set<String> sent) {
+        SchemaNode schema = list.instance().schema();
+        List<?> others = values(list.node())
+                .filter(value -> !sent.contains(text(schema, value)))
+                .toList();
+        return Optional.<NormalizedNode>of(LeafLists.node(schema, others))
+                .filter(node -> !others.isEmpty() && !Nodes.isDefault(schema, node));
+    }
 
-public static Set<String> sent(Instance list, List<TargetSnapshot> ours) {
+    public static Set<String> sent(Instance list, List<TargetSnapshot> ours) {
         return ours.stream()
                 .flatMap(one -> Nodes.at(one, one.canonical(list.path())).stream())
                 .flatMap(sent -> texts(sent.instance().schema(), sent.node()))

@@ -1,10 +1,5 @@
 package dev.trimtab.southbound.diff;
 
-import java.util.function.Consumer;
-import java.time.Instant;
-import dev.trimtab.engine.type.LeafType;
-import dev.trimtab.model.Revision;
-import dev.trimtab.engine.schema.TreeDraft;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.NodeKey;
@@ -15,14 +10,19 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
+import dev.trimtab.model.Revision;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.NodeWithValue;
@@ -191,8 +191,6 @@ public final class Nodes {
                         .anyMatch(one -> schema.type().canonical(one.body()).equals(wanted));
     }
 
-
-
     /** Whether the entry around a leaf cannot be without it: OpenConfig's keys refer to a leaf of the same name below. */
     public static boolean repeatsKey(Match leaf) {
         return repeatsKey(leaf.instance().schema());
@@ -210,19 +208,27 @@ public final class Nodes {
                                 key.name().equals(schema.name()) && key.type().base() == LeafType.Base.LEAFREF);
     }
 
-/** A configuration of the same target and model that has nothing. */
-public static TargetSnapshot empty(TargetSnapshot like) {
-  return new TargetSnapshot(like.target(), like.served(), Revision.NONE, 0, Instant.EPOCH, like.model().newOperationalTree().takeSnapshot());
-}
+    /** A configuration of the same target and model that has nothing. */
+    public static TargetSnapshot empty(TargetSnapshot like) {
+        return new TargetSnapshot(
+                like.target(),
+                like.served(),
+                Revision.NONE,
+                0,
+                Instant.EPOCH,
+                like.model().newOperationalTree().takeSnapshot());
+    }
 
-/** As {@link #edited}, for edits whose parents may be missing. */
-public static TargetSnapshot written(TargetSnapshot configuration, List<Edit> edits) {
-  return edits.isEmpty() ? configuration : changed(configuration, draft -> TreeEdits.write(draft, configuration.model(), edits));
-}
+    /** As {@link #edited}, for edits whose parents may be missing. */
+    public static TargetSnapshot written(TargetSnapshot configuration, List<Edit> edits) {
+        return edits.isEmpty()
+                ? configuration
+                : changed(configuration, draft -> TreeEdits.write(draft, configuration.model(), edits));
+    }
 
-public static TargetSnapshot changed(TargetSnapshot configuration, Consumer<TreeDraft> change) {
-  var draft = new TreeDraft(configuration.intended().newModification());
-  change.accept(draft);
-  return with(configuration, TreeEdits.after(draft.finish()));
-}
+    public static TargetSnapshot changed(TargetSnapshot configuration, Consumer<TreeDraft> change) {
+        var draft = new TreeDraft(configuration.intended().newModification());
+        change.accept(draft);
+        return with(configuration, TreeEdits.after(draft.finish()));
+    }
 }

@@ -1,18 +1,18 @@
 package dev.trimtab.southbound.diff;
 
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.Map;
 import com.google.common.collect.Maps;
-import dev.trimtab.engine.schema.Match;
-import java.util.stream.Stream;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier.PathArgument;
 import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
@@ -135,12 +135,16 @@ public final class UserOrder {
                 .toList();
     }
 
-/** The entries whose paths an order has take each other's positions. The others stay where they are. */
-public static List<Match> arranged(List<Match> entries, List<String> order) {
- Map<String, Match> byPath = Maps.uniqueIndex(entries, entry -> entry.instance().path().toString());
- Set<String> named = Set.copyOf(order);
- Iterator<Match> next = order.stream().flatMap(path -> Stream.ofNullable(byPath.get(path))).iterator();
- List<Match> arranged = new ArrayList<>();
- byPath.forEach((path, entry) -> arranged.add(named.contains(path) ? next.next() : entry));
- return arranged; }
+    /** The entries whose paths an order has take each other's positions. The others stay where they are. */
+    public static List<Match> arranged(List<Match> entries, List<String> order) {
+        Map<String, Match> byPath =
+                Maps.uniqueIndex(entries, entry -> entry.instance().path().toString());
+        Set<String> named = Set.copyOf(order);
+        Iterator<Match> next = order.stream()
+                .flatMap(path -> Stream.ofNullable(byPath.get(path)))
+                .iterator();
+        List<Match> arranged = new ArrayList<>();
+        byPath.forEach((path, entry) -> arranged.add(named.contains(path) ? next.next() : entry));
+        return arranged;
+    }
 }

@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.log.BackendId;
 import dev.trimtab.model.Revision;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.drift;
 
 import java.util.Optional;
+
 /**
  * One backend's answer to a request for its drift.
  *
@@ -8,7 +9,11 @@ import java.util.Optional;
  * @param reason why it could not; otherwise empty
  */
 public record Checked(String backend, Optional<Drift> drift, String reason) {
-    public static Checked unknown(String backend, String reason) { return new Checked(backend, Optional.empty(), reason); }
+    public static Checked unknown(String backend, String reason) {
+        return new Checked(backend, Optional.empty(), reason);
+    }
 
-    public int count() { return drift.map(Drift::count).orElse(0); }
+    public int count() {
+        return drift.map(Drift::count).orElse(0);
+    }
 }

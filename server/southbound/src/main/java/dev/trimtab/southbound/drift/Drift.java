@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -12,6 +11,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +49,8 @@ public record Drift(
         Map<Path, List<Path>> orders,
         boolean hasLostMost) {
     static final int EDITS_MAX = 1000;
-public static final String NOT_ADOPTABLE = "the model has no place for what differs, so it cannot be adopted; import it, or correct the backend";
+    public static final String NOT_ADOPTABLE =
+            "the model has no place for what differs, so it cannot be adopted; import it, or correct the backend";
 
     public Drift {
         edits = List.copyOf(edits);

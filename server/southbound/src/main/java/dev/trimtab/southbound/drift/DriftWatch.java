@@ -1,12 +1,9 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.southbound.state.Cause;
-import dev.trimtab.southbound.driver.Drivers;
-import dev.trimtab.southbound.observe.Observed;
-import dev.trimtab.core.authz.Principal;
-import com.google.common.collect.Sets;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dev.trimtab.connections.Backoff;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.ConnectionSettings.Drift.Policy;
@@ -21,11 +18,17 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
-import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.hold.Hold;
-import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.ReportedDrift;
 import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +50,7 @@ import org.slf4j.LoggerFactory;
 public final class DriftWatch implements Controller {
     private static final Logger log = LoggerFactory.getLogger(DriftWatch.class);
     private static final String CHANGING = "a change is on its way";
-private static final String FAILED = "the comparison failed; the server's log has the cause";
+    private static final String FAILED = "the comparison failed; the server's log has the cause";
     /** The delay of a drift check while the backend is being changed. */
     private static final Duration SOON = Duration.ofSeconds(2);
 
@@ -61,18 +64,19 @@ private static final String FAILED = "the comparison failed; the server's log ha
     private final Backlog backlog;
     private final Adoption adoption;
     private final Hold hold;
+    private final Corrections corrections;
 
     private final TargetId target;
     private final Policy policy;
     private final Duration interval;
     private final Drivers drivers;
-private volatile Checked last;
+    private volatile Checked last;
 
-/** The drift that the policy has seen last. */
-private @Nullable Drift settled;
+    /** The drift that the policy has seen last. */
+    private @Nullable Drift settled;
 
-/** The {@link System#nanoTime} of the next check that applies the policy. */
-private long nextCheck;
+    /** The {@link System#nanoTime} of the next check that applies the policy. */
+    private long nextCheck;
     /** Comparisons that have ended. */
     private long looks;
     /** Comparisons that have begun. */
@@ -87,16 +91,21 @@ private long nextCheck;
     private volatile boolean failed;
 
     private boolean isLookDue;
-private boolean isCheckDue;
+    private boolean isCheckDue;
     private boolean ended;
     /** Whether what is applied next comes from here. */
     private boolean acted;
     /** Whether somebody has asked for a correction that is not confirmed yet. */
     private boolean isCorrecting;
 
-    public DriftWatch(Drivers.Parts parts, Drivers drivers, Adoption adoption, Hold hold) {
-this.hold = hold; this.context = parts.context(); this.backend = parts.backend(); this.backlog = parts.backlog(); this.drivers = drivers;
-this.last = unknown("it has not been compared yet");
+    public DriftWatch(Drivers.Parts parts, Drivers drivers, Adoption adoption, Hold hold, Corrections corrections) {
+        this.corrections = corrections;
+        this.hold = hold;
+        this.context = parts.context();
+        this.backend = parts.backend();
+        this.backlog = parts.backlog();
+        this.drivers = drivers;
+        this.last = unknown("it has not been compared yet");
         this.adoption = adoption;
         this.target = context.settings().target();
         this.interval = context.connection().drift().interval();
@@ -104,28 +113,39 @@ this.last = unknown("it has not been compared yet");
     }
 
     /** As {@link #look}, and waits for the result. */
-public synchronized Checked ask() throws InterruptedException {
+    public synchronized Checked ask() throws InterruptedException {
         long before = begun; // one that is running may have read the backend already
         look();
         long end = System.nanoTime() + PATIENCE.toNanos();
         for (long left = PATIENCE.toMillis(); left > 0 && looks <= before && !ended; left = millisUntil(end)) {
             wait(left);
         }
-        if (looks <= before) { return unknown("it has not answered in time"); }
-// The comparison is with what the backend accepted last. After a refusal, "no difference" would be untrue.
-return last.count() == 0 && context.report().hasRefused() ? unknown("it has refused a change") : last; }
+        if (looks <= before) {
+            return unknown("it has not answered in time");
+        }
+        // The comparison is with what the backend accepted last. After a refusal, "no difference" would be untrue.
+        return last.count() == 0 && context.report().hasRefused() ? unknown("it has refused a change") : last;
+    }
 
-private Checked unknown(String reason) { return Checked.unknown(context.id().name(), reason); }
+    private Checked unknown(String reason) {
+        return Checked.unknown(context.id().name(), reason);
+    }
 
     private static long millisUntil(long end) {
         return TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
     }
 
     /** Starts a comparison that corrects and adopts nothing. */
-public synchronized void look() { isLookDue = true; notifyAll(); }
+    public synchronized void look() {
+        isLookDue = true;
+        notifyAll();
+    }
 
-/** Starts a drift check that applies the policy, as the timer does. */
-public synchronized void check() { isCheckDue = true; notifyAll(); }
+    /** Starts a drift check that applies the policy, as the timer does. */
+    public synchronized void check() {
+        isCheckDue = true;
+        notifyAll();
+    }
 
     /**
      * The backend has confirmed a change, which may have removed drift. A correction by this watch triggers no new check: a backend that
@@ -153,7 +173,9 @@ public synchronized void check() { isCheckDue = true; notifyAll(); }
     }
 
     /** Gives the backend the configuration again, whatever it has. */
-    public synchronized void correct(Principal user) { isCorrecting = true; backlog.correct(user);
+    public synchronized void correct(Principal user) {
+        isCorrecting = true;
+        backlog.correct(user);
         look();
     }
 
@@ -182,12 +204,13 @@ public synchronized void check() { isCheckDue = true; notifyAll(); }
     public void run(Context supervision) throws InterruptedException {
         Duration pause = failed ? retryPause(failures + 1) : first();
         nextCheck = System.nanoTime() + pause.toNanos();
-while (await(pause)) {
-boolean appliesPolicy = begin();
+        while (await(pause)) {
+            boolean appliesPolicy = begin();
             int before = failures;
             try {
+                auditOwnCorrections();
                 pause = hold.isOn() ? compareHeld() : compare(appliesPolicy);
-nextCheck = appliesPolicy ? System.nanoTime() + pause.toNanos() : nextCheck;
+                nextCheck = appliesPolicy ? System.nanoTime() + pause.toNanos() : nextCheck;
                 failed = false;
                 supervision.succeeded();
             } catch (RuntimeException | Error e) {
@@ -218,77 +241,128 @@ nextCheck = appliesPolicy ? System.nanoTime() + pause.toNanos() : nextCheck;
     }
 
     @SuppressWarnings("WaitNotInLoop") // a time limit is one of the reasons to return
-private synchronized boolean await(Duration pause) throws InterruptedException {
-  if (!isLookDue && !isCheckDue && !ended) { wait(Math.max(0, Math.min(pause.toMillis(), millisUntil(nextCheck))) + 1); }
-  return !ended;
-}
-
-/** Whether this comparison applies the policy. A look neither advances nor delays the timer. */
-private synchronized boolean begin() {
-  boolean appliesPolicy = isCheckDue || System.nanoTime() - nextCheck >= 0;
-  isLookDue = false;
-  isCheckDue = false;
-  begun = looks + 1;
-  return appliesPolicy;
-}
-
-/** Returns when to compare again. */
-private Duration compare(boolean appliesPolicy) {
-  if (context.report().hasUnverifiableSystem()) { return skip("one of its systems cannot be read", interval); }
-  if (backend.session() == 0) { return skip("there is no connection", SOON); }
-  if (!context.report().areSystemsInSync()) { return skip("one of its systems is down, or does not have its changes", SOON); }
-  List<TargetSnapshot> sent = context.sent().snapshots();
-  TargetSnapshot given = context.sent().confirmed().orElse(null);
-  // After a late Set, what differs may be our own value, which is about to be repaired.
-  if (given == null || sent.size() > 1 || context.lateSets().threaten(given.revision())) { return skip(CHANGING, SOON); }
-  long doubts = context.report().doubts();
-  Observed observed = Observed.of(() -> {
-    forgetRemovedEntries(given);
-    return drivers.get().observe(given, false);
-  });
-  if (!context.sent().snapshots().equals(sent) || hold.isOn()) { return skip(CHANGING, SOON); }
-  return switch (observed) {
-    case Observed.Compared compared -> {
-      Drift drift = show(compared, doubts, _ -> true);
-      yield appliesPolicy ? settle(compared, drift) : interval;
+    private synchronized boolean await(Duration pause) throws InterruptedException {
+        if (!isLookDue && !isCheckDue && !ended) {
+            wait(Math.max(0, Math.min(pause.toMillis(), millisUntil(nextCheck))) + 1);
+        }
+        return !ended;
     }
-    case Observed.Unknown(Cause cause, String reason) -> {
-      context.report().unverified(cause, reason);
-      boolean isResent = cause == Cause.NOT_UNDERSTOOD && appliesPolicy && policy == Policy.CORRECT && resend(false);
-      yield skip(reason, isResent ? SOON : pauseAfter(cause));
+
+    /** Whether this comparison applies the policy. A look neither advances nor delays the timer. */
+    private synchronized boolean begin() {
+        boolean appliesPolicy = isCheckDue || System.nanoTime() - nextCheck >= 0;
+        isLookDue = false;
+        isCheckDue = false;
+        begun = looks + 1;
+        return appliesPolicy;
     }
-  };
-}
 
-private Duration skip(String reason, Duration pause) {
-  last = unknown(reason);
-  return pause;
-}
-
-private Duration pauseAfter(Cause failure) { return failure == Cause.NO_ANSWER ? retryPause(++failures) : interval; }
-
-/** Whatever the drift policy, nothing is corrected or adopted. */
-private Duration compareHeld() {
-  if (backend.session() == 0 || !hold.isComparable()) { return skip(hold.isComparable() ? "there is no connection" : "the target is not restored", interval); }
-  TargetSnapshot now = context.targets().require(target).snapshot();
-  TargetSnapshot given = context.sent().confirmed().filter(one -> one.model().equals(now.model())).orElse(now);
-  Duration pause = switch (Observed.of(() -> drivers.get().observe(given, true))) {
-    case Observed.Compared compared -> {
-      // A node that has been changed since the restore is settled, and so is one that has our newest value.
-      Predicate<Edit> counts = edit -> Drift.isAsGiven(edit, now) || !(hold.isNewer(now) || Drift.configured(edit, now).equals(Optional.ofNullable(edit.before())));
-      hold.judge(compared, show(compared, context.report().doubts(), counts).count(), backlog::correct);
-      yield interval;
+    /** Returns when to compare again. */
+    private Duration compare(boolean appliesPolicy) {
+        if (context.report().hasUnverifiableSystem()) {
+            return skip("one of its systems cannot be read", interval);
+        }
+        if (backend.session() == 0) {
+            return skip("there is no connection", SOON);
+        }
+        if (!context.report().areSystemsInSync()) {
+            return skip(
+                    "one of its systems is down, has drifted, or does not have its changes; 'trimtab targets " + target
+                            + "' says which",
+                    SOON);
+        }
+        List<TargetSnapshot> sent = context.sent().snapshots();
+        TargetSnapshot given = context.sent().confirmed().orElse(null);
+        // After a late Set, what differs may be our own value, which is about to be repaired.
+        if (given == null || sent.size() > 1 || context.lateSets().threaten(given.revision())) {
+            return skip(CHANGING, SOON);
+        }
+        long doubts = context.report().doubts();
+        Observed observed = Observed.of(() -> {
+            forgetRemovedEntries(given);
+            return drivers.get().observe(given, false);
+        });
+        if (!context.sent().snapshots().equals(sent) || hold.isOn()) {
+            return skip(CHANGING, SOON);
+        }
+        return switch (observed) {
+            case Observed.Compared compared -> {
+                Drift drift = show(compared, doubts, _ -> true);
+                boolean mayRepairItself = policy == Policy.CORRECT
+                        && !drift.unfit().isEmpty()
+                        && backend.inspection().isEmpty();
+                yield appliesPolicy ? settle(compared, drift) : mayRepairItself ? RECHECK : interval;
+            }
+            case Observed.Unknown(Cause cause, String reason) -> {
+                context.report().unverified(cause, reason);
+                boolean isResent =
+                        cause == Cause.NOT_UNDERSTOOD && appliesPolicy && policy == Policy.CORRECT && resend(false);
+                yield skip(reason, isResent ? SOON : pauseAfter(cause));
+            }
+        };
     }
-    case Observed.Unknown(Cause cause, String reason) -> {
-      hold.keep(reason, false);
-      yield skip(reason, pauseAfter(cause));
-    }
-  };
-  if (!hold.isOn()) { backlog.signal(); }
-  return pause;
-}
 
-private Duration retryPause(int failed) {
+    /** An adapter checks its systems more often than this watch, and corrects them if the policy says so. */
+    private void auditOwnCorrections() {
+        Systems systems = backend.systems().orElse(null);
+        TargetSnapshot given = context.sent().confirmed().orElse(null);
+        if (systems != null
+                && given != null
+                && backend.session() != 0
+                && Observed.of(() -> ReportedDrift.of(context, given, systems.takeCorrections()))
+                        instanceof Observed.Compared done) {
+            corrections.record(
+                    context.id(),
+                    given.model(),
+                    done.correctable(true),
+                    null,
+                    new HashedLeaves(backend.habits(), context.connection().drift()));
+        }
+    }
+
+    private Duration skip(String reason, Duration pause) {
+        last = unknown(reason);
+        return pause;
+    }
+
+    private Duration pauseAfter(Cause failure) {
+        return failure == Cause.NO_ANSWER ? retryPause(++failures) : interval;
+    }
+
+    /** Whatever the drift policy, nothing is corrected or adopted. */
+    private Duration compareHeld() {
+        if (backend.session() == 0 || !hold.isComparable()) {
+            return skip(hold.isComparable() ? "there is no connection" : "the target is not restored", interval);
+        }
+        TargetSnapshot now = context.targets().require(target).snapshot();
+        TargetSnapshot given = context.sent()
+                .confirmed()
+                .filter(one -> one.model().equals(now.model()))
+                .orElse(now);
+        Duration pause = switch (Observed.of(() -> drivers.get().observe(given, true))) {
+            case Observed.Compared compared -> {
+                // A node that has been changed since the restore is settled, and so is one that has our newest value.
+                Predicate<Edit> counts = edit -> Drift.isAsGiven(edit, now)
+                        || !(hold.isNewer(now)
+                                || Drift.configured(edit, now).equals(Optional.ofNullable(edit.before())));
+                hold.judge(
+                        compared,
+                        show(compared, context.report().doubts(), counts).count(),
+                        backlog::correct);
+                yield interval;
+            }
+            case Observed.Unknown(Cause cause, String reason) -> {
+                hold.keep(reason, false);
+                yield skip(reason, pauseAfter(cause));
+            }
+        };
+        if (!hold.isOn()) {
+            backlog.signal();
+        }
+        return pause;
+    }
+
+    private Duration retryPause(int failed) {
         return new Backoff(SOON, interval).after(failed);
     }
 
@@ -318,9 +392,7 @@ private Duration retryPause(int failed) {
 
     /** Publishes the result of a comparison, with the differences that count. */
     private Drift show(Observed.Compared compared, long doubts, Predicate<Edit> counts) {
-        List<Edit> edits = compared.edits().stream()
-                .filter(counts)
-                .toList();
+        List<Edit> edits = compared.edits().stream().filter(counts).toList();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
         var drift = new Drift(
                 context.clock().instant(),
@@ -333,8 +405,8 @@ private Duration retryPause(int failed) {
                 compared.orders(),
                 compared.hasLostMost());
         failures = 0;
-last = new Checked(context.id().name(), Optional.of(drift), "");
-settled = drift.count() == 0 ? null : settled;
+        last = new Checked(context.id().name(), Optional.of(drift), "");
+        settled = drift.count() == 0 ? null : settled;
         if (!compared.unknown().isEmpty()) {
             context.report().unverified(Cause.NOT_SHOWN, StateReport.notShown(compared.unknown()));
         }
@@ -343,8 +415,8 @@ settled = drift.count() == 0 ? null : settled;
     }
 
     private Duration settle(Observed.Compared compared, Drift drift) {
-Drift before = settled;
-settled = drift;
+        Drift before = settled;
+        settled = drift;
         boolean isNew = before == null
                 || !wanted(before.edits()).containsAll(wanted(drift.edits()))
                 || !wanted(before.unfit()).containsAll(wanted(drift.unfit()));
@@ -359,8 +431,8 @@ settled = drift;
             case CORRECT -> {
                 // A value that comes back after each delete may be the device's own.
                 List<Edit> correctable = compared.correctable(false);
-boolean isOnlyKept = correctable.stream().map(Edit::path).allMatch(compared.kept()::contains);
-if (!correctable.isEmpty() && (isNew || !isOnlyKept) && resend(isNew)) {
+                boolean isOnlyKept = correctable.stream().map(Edit::path).allMatch(compared.kept()::contains);
+                if (!correctable.isEmpty() && (isNew || !isOnlyKept) && resend(isNew)) {
                     return SOON;
                 }
             }
@@ -372,8 +444,10 @@ if (!correctable.isEmpty() && (isNew || !isOnlyKept) && resend(isNew)) {
                     context.report()
                             .problem(
                                     "the backend has lost most of its configuration; that is only taken over on request");
-                } else if (drift.edits().isEmpty()) { context.report().problem(Drift.NOT_ADOPTABLE);
-} else { adopt(drift, Sets.union(compared.kept(), compared.returned()));
+                } else if (drift.edits().isEmpty()) {
+                    context.report().problem(Drift.NOT_ADOPTABLE);
+                } else {
+                    adopt(drift, Sets.union(compared.kept(), compared.returned()));
                 }
             }
             case REPORT -> {

@@ -1,44 +1,46 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.state.Cause;
-import java.util.ArrayList;
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.ChangeSender;
+import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
-import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.plan.ChangePlanner;
-import dev.trimtab.southbound.apply.ChangeSender;
+import dev.trimtab.southbound.backend.Inspection;
+import dev.trimtab.southbound.backend.Systems;
+import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.observe.DeviceComparison;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.observe.DiscoveryFilter;
-import java.time.Duration;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.ReportedDrift;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.ChangePlanner;
 import dev.trimtab.southbound.plan.Goal;
-import dev.trimtab.southbound.backend.Inspection;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.plan.Restoration;
+import dev.trimtab.southbound.plan.Route;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.state.Cause;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
-import dev.trimtab.engine.json.JsonWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.southbound.observe.Observed;
 import java.util.Optional;
-import dev.trimtab.model.Path;
-import dev.trimtab.southbound.plan.Plan;
-import dev.trimtab.southbound.observe.ReportedDrift;
-import dev.trimtab.southbound.plan.Restoration;
-import dev.trimtab.southbound.apply.ResultRecorder;
-import dev.trimtab.model.Revision;
-import dev.trimtab.southbound.plan.Route;
-import dev.trimtab.southbound.records.SentRevisions;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
-import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.target.TargetSnapshot;
+import org.jspecify.annotations.Nullable;
+
 /** Delivers to an adapter. It reads, saves and restores at its systems by itself. */
 final class AdapterDriver implements Driver, AutoCloseable {
     private static final Duration CONFIRMATION_POLL = Duration.ofMillis(200);
@@ -54,7 +56,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     private final Deliveries deliveries;
     private final TransactionSequence sequence;
     private final ConfirmationGate gate;
-    
+
     private boolean isEnrolled;
 
     AdapterDriver(Drivers.Parts parts, Releases releases) {
@@ -69,30 +71,43 @@ final class AdapterDriver implements Driver, AutoCloseable {
         this.deliveries = new Deliveries(context, backend);
         this.sequence = new TransactionSequence(context, backend, backlog);
         this.gate = new ConfirmationGate(context, backend);
-        
     }
 
-    /** An adapter without an inspection repairs its systems by itself, so only what it has accepted is compared. */
+    /** An adapter in a process of its own may also have got another configuration from somebody else. */
     @Override
     public Observed observe(TargetSnapshot configuration, boolean isHeld) {
-        
-        if (isHeld) {
-            return new Observed.Unknown(Cause.UNREADABLE, "an adapter cannot compare its systems before it has got the configuration");
+        Systems systems = backend.systems().orElse(null);
+        if (systems == null) {
+            return isHeld
+                    ? new Observed.Unknown(Cause.UNREADABLE, "this adapter cannot compare its systems")
+                    : accepted(configuration);
         }
-        Inspection inspection = backend.inspection().orElse(null);
-        if (inspection != null) {
-            return Observed.of(() -> ReportedDrift.of(context, configuration, inspection.drift()));
+        if (!isHeld
+                && context.connection().adapter() == null
+                && backend.inspection().isEmpty()
+                && accepted(configuration) instanceof Observed.Compared found
+                && !found.edits().isEmpty()) {
+            return found;
         }
-        return DeviceComparison.of(context, configuration, backend, new DeviceReads(backend), DeviceComparison.Scope.OURS);
-        
+        return Observed.of(() -> ReportedDrift.of(
+                context,
+                configuration,
+                systems.observe(isHeld ? JsonWriter.text(configuration.model().root(), configuration.root()) : "")));
+    }
+
+    private Observed accepted(TargetSnapshot configuration) {
+        return DeviceComparison.of(
+                context, configuration, backend, new DeviceReads(backend), DeviceComparison.Scope.OURS);
     }
 
     /** An adapter in a process of its own can at least tell what it has accepted. */
     @Override
-    public DeviceConfiguration discover(TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException {
+    public DeviceConfiguration discover(TargetSnapshot present)
+            throws BackendRefusedException, BackendUnavailableException {
         Inspection inspection = backend.inspection().orElse(null);
         if (inspection != null) {
-            return DiscoveryFilter.of(present, inspection.discover(JsonWriter.text(present.model().root(), present.root())));
+            return DiscoveryFilter.of(
+                    present, inspection.discover(JsonWriter.text(present.model().root(), present.root())));
         }
         if (context.connection().adapter() != null) {
             throw new BackendRefusedException("this adapter cannot import from its systems");
@@ -107,14 +122,24 @@ final class AdapterDriver implements Driver, AutoCloseable {
         for (Edit edit : change.edits()) {
             switch (edit) {
                 case Edit.Delete delete -> deletes.add(delete.path());
-                case Edit.Put put -> replacements.add(new BackendChange.Replacement(put.path(), put.json().getBytes(StandardCharsets.UTF_8)));
+                case Edit.Put put ->
+                    replacements.add(
+                            new BackendChange.Replacement(put.path(), put.json().getBytes(StandardCharsets.UTF_8)));
             }
         }
-        return new Trial(context, backend).of(change, present, new BackendChange(0, deletes, replacements, List.of()).with(new BackendChange.Marks("", change.lineage().isUndo(), false, 0)));
+        return new Trial(context, backend)
+                .of(
+                        change,
+                        present,
+                        new BackendChange(0, deletes, replacements, List.of())
+                                .with(new BackendChange.Marks(
+                                        "", change.lineage().isUndo(), false, 0, List.of(), false)));
     }
 
     @Override
-    public boolean isKnownByAddress() { return false; }
+    public boolean isKnownByAddress() {
+        return false;
+    }
 
     @Override
     public Optional<Observed> begin() {
@@ -123,10 +148,14 @@ final class AdapterDriver implements Driver, AutoCloseable {
     }
 
     @Override
-    public boolean hasWork(Instant now) { return gate.owesConfirmation(); }
+    public boolean hasWork(Instant now) {
+        return gate.owesConfirmation();
+    }
 
     @Override
-    public Optional<Instant> nextDue(Instant now) { return Optional.of(now.plus(CONFIRMATION_POLL)).filter(_ -> gate.isDeferring()); }
+    public Optional<Instant> nextDue(Instant now) {
+        return Optional.of(now.plus(CONFIRMATION_POLL)).filter(_ -> gate.isDeferring());
+    }
 
     @Override
     public Goal next(Goal goal) throws BackendUnavailableException {
@@ -136,51 +165,85 @@ final class AdapterDriver implements Driver, AutoCloseable {
             isEnrolled = true;
         }
         TargetSnapshot next = sequence.next(goal.to());
-        return next.revision().equals(goal.to().revision()) ? goal : new Goal(next, goal.waiting().upTo(next), goal.followsSteps(), goal.known(), goal.now());
+        return next.revision().equals(goal.to().revision())
+                ? goal
+                : new Goal(next, goal.waiting().upTo(next), goal.followsSteps(), goal.known(), goal.now());
     }
 
     @Override
     public Optional<Outcome.Waiting> obstacle(Goal goal) throws BackendUnavailableException {
-        if ( !gate.blocks(goal.to(), gate.marks(goal.to()))) { return Optional.empty(); }
+        if (!gate.blocks(goal.to(), gate.marks(goal))) {
+            return Optional.empty();
+        }
         sequence.mergeWithNext(goal.to());
-        return Optional.of(new Outcome.Waiting("the change has destructive effects, so this backend gets it when its commit is confirmed"));
+        return Optional.of(new Outcome.Waiting(
+                "the change has destructive effects, so this backend gets it when its commit is confirmed"));
     }
 
     @Override
     public Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
         // An adapter inside the server keeps no configuration from one session to the next.
-        Route route = Route.of(goal, context, !context.correctsDrift() && context.connection().adapter() == null);
-        Plan plan = context.connection().exclusive() ? exclusive(goal, route)
-            : planner.shared(Restoration.none(route, List.of()), context.claimsOn(goal.to()), new ChangePlanner.Options(goal.waiting().whole(), Map.of(), true, List.of()), new DeviceReads(backend));
+        Route route = Route.of(
+                goal, context, !context.correctsDrift() && context.connection().adapter() == null);
+        Plan plan = context.connection().exclusive()
+                ? exclusive(goal, route)
+                : planner.shared(
+                        Restoration.none(route, List.of()),
+                        context.claimsOn(goal.to()),
+                        new ChangePlanner.Options(goal.waiting().whole(), Map.of(), true, List.of()),
+                        new DeviceReads(backend));
         BackendChange change = sequence.attributed(plan.change(), goal.to());
-        return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal.to())) : change).correcting(drift(goal));
+        return plan.with(backend.features().hasPreview() ? change.with(gate.marks(goal)) : change)
+                .correcting(drift(goal));
     }
 
     /** After a failure the adapter may have lost its files, so it gets everything. */
     private Plan exclusive(Goal goal, Route route) {
         long term = planner.term();
-        BackendChange change = route.isWhole() || goal.known().hasFailed() || route.from().size() > 1
-            ? Difference.whole(term, goal.to()).with(Difference.reminder(term, goal.to(), context.sent().snapshots()))
-            : Difference.between(term, route.from(), goal.to(), route.touched()).with(BackendChange.Reminder.OF_DIFFERENCE);
-        return new Plan(change, Restoration.none(route, List.of()), List.of(), List.of(), Map.of(), List.of(), new DeviceReads(backend), null);
+        BackendChange change =
+                route.isWhole() || goal.known().hasFailed() || route.from().size() > 1
+                        ? Difference.whole(term, goal.to())
+                                .with(Difference.reminder(
+                                        term, goal.to(), context.sent().snapshots()))
+                        : Difference.between(term, route.from(), goal.to(), route.touched())
+                                .with(BackendChange.Reminder.OF_DIFFERENCE);
+        return new Plan(
+                change,
+                Restoration.none(route, List.of()),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of(),
+                new DeviceReads(backend),
+                null);
     }
 
     private List<Edit> drift(Goal goal) {
         TargetSnapshot confirmed = context.sent().confirmed().orElse(null);
-        return goal.waiting().whole() && confirmed != null && observe(confirmed, false) instanceof Observed.Compared found ? found.correctable(true) : List.of();
+        return goal.waiting().whole()
+                        && confirmed != null
+                        && observe(confirmed, goal.known().applied() == null) instanceof Observed.Compared found
+                ? found.correctable(true)
+                : List.of();
     }
 
     /** When one system refuses a change, the others keep their part of it. An undo then leaves no difference, so an empty change is sent too. */
     @Override
-    public Outcome apply(Goal goal, Plan plan) throws BackendRefusedException, BackendUnavailableException, InterruptedException {
+    public Outcome apply(Goal goal, Plan plan)
+            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
         BackendChange change = plan.change();
         try {
-            Inspection inspection = backend.inspection().orElse(null);
-if (goal.waiting().whole() && inspection != null) { inspection.prepareCorrection(); }
+            Systems systems = backend.systems().orElse(null);
+            if (goal.waiting().whole() && systems != null) {
+                systems.prepareCorrection();
+            }
             sender.save(plan);
-            if (!change.isEmpty() || goal.known().hasRefused() || gate.isDeferring()) {
+            boolean lacksPolicy = systems != null && goal.known().applied() == null && goal.isRepeated(context);
+            if (!change.isEmpty() || lacksPolicy || goal.known().hasRefused() || gate.isDeferring()) {
                 SentRevisions sent = context.sent();
-                if (!(change.reminder() == null ? sent.sending(goal.to()) : sent.sendingToAdapter(goal.to()))) { return new Outcome.Ended(); }
+                if (!(change.reminder() == null ? sent.sending(goal.to()) : sent.sendingToAdapter(goal.to()))) {
+                    return new Outcome.Ended();
+                }
                 sender.send(goal, List.of(change), null, () -> Evidence.NONE);
                 Optional.ofNullable(change.marks()).ifPresent(marked -> gate.accepted(goal.to(), marked));
             }
@@ -199,18 +262,22 @@ if (goal.waiting().whole() && inspection != null) { inspection.prepareCorrection
         context.sent().confirmed(sent);
         context.report().leftBehind(plan.leftBehind(), List.of());
         List<Revision> carried = backlog.carriedBy(sent.revision());
-        boolean awaitsSystems = backend.features().reportsDeliveries() && !plan.change().isEmpty();
+        boolean awaitsSystems =
+                backend.features().reportsDeliveries() && !plan.change().isEmpty();
         results.confirmed(sent, awaitsSystems ? List.of() : goal.steps(), carried);
         if (awaitsSystems) {
             deliveries.start();
-            if (!isRepeated) { deliveries.accepted(sent, goal.steps(), carried, results); }
+            if (!isRepeated) {
+                deliveries.accepted(sent, goal.steps(), carried, results);
+            }
         } else if (!plan.change().isEmpty() || !isRepeated) {
             recorder.confirmed(goal, Evidence.of(plan), results.exceptions(sent, goal.steps()), Stream.empty());
         }
     }
 
     @Override
-    public boolean refused(Goal goal, @Nullable Plan plan, BackendRefusedException refusal) throws InterruptedException {
+    public boolean refused(Goal goal, @Nullable Plan plan, BackendRefusedException refusal)
+            throws InterruptedException {
         try {
             results.answered(backend);
             results.refused(goal.to(), goal.steps(), refusal.isRepeated());
@@ -223,5 +290,7 @@ if (goal.waiting().whole() && inspection != null) { inspection.prepareCorrection
     }
 
     @Override
-    public void close() { deliveries.close(); }
+    public void close() {
+        deliveries.close();
+    }
 }

@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.records.Results;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -10,6 +7,9 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Remark;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.Results;
 import dev.trimtab.southbound.state.Accounting;
 import java.time.InstantSource;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.driver;
 
 import dev.trimtab.core.log.BackendId;
+
 /**
  * The preview of a change at one system behind a backend.
  *
@@ -15,5 +16,7 @@ public record BackendPreview(String backend, String system, Outcome outcome, Str
         UNKNOWN
     }
 
-public static BackendPreview unknown(BackendId backend, String reason) { return new BackendPreview(backend.name(), "", Outcome.UNKNOWN, reason); }
+    public static BackendPreview unknown(BackendId backend, String reason) {
+        return new BackendPreview(backend.name(), "", Outcome.UNKNOWN, reason);
+    }
 }

@@ -1,14 +1,22 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.SentRevisions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the change with a mark, and again without it. Any other gets such a change only after the confirmation. Not thread-safe. Source: ADR 86.
  */
 final class ConfirmationGate {
+    private final BackendContext context;
     private final Backend backend;
     private final SentRevisions revisions;
     private final RevisionMarks marks;
@@ -27,28 +36,60 @@ final class ConfirmationGate {
     private @Nullable TargetSnapshot deferring;
 
     ConfirmationGate(BackendContext context, Backend backend) {
+        this.context = context;
         this.backend = backend;
         this.revisions = context.sent();
         this.marks = context.marks();
     }
 
     /** The marks for a configuration that is to be sent now. */
-BackendChange.Marks marks(TargetSnapshot next) {
-Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
-return new BackendChange.Marks(EffectQuery.name(next), marks.hasUndo(next.target(), from, next.revision()), backend.features().hasEffects() && marks.hasUnconfirmed(next.target(), next.revision()), next.revision().value()); }
+    BackendChange.Marks marks(Goal goal) {
+        TargetSnapshot next = goal.to();
+        Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
+        boolean isUndo = marks.hasUndo(next.target(), from, next.revision());
+        return new BackendChange.Marks(
+                EffectQuery.name(next),
+                isUndo,
+                backend.features().hasEffects() && marks.hasUnconfirmed(next.target(), next.revision()),
+                next.revision().value(),
+                isUndo ? deleted(goal.changes(context)) : List.of(),
+                !context.correctsDrift());
+    }
 
-/** Whether a configuration with these marks must not be sent yet. */
+    /** The deletes that no undo on the way has to do with. */
+    private List<Path> deleted(List<LoggedChange> changes) {
+        TargetId target = context.id().target();
+        Map<Boolean, List<Edit>> byUndo = changes.stream()
+                .collect(Collectors.partitioningBy(
+                        one -> marks.hasUndo(target, context.log().previous(target, one.revision()), one.revision()),
+                        Collectors.flatMapping(one -> one.edits().stream(), Collectors.toList())));
+        List<Edit> undone = byUndo.getOrDefault(true, List.of());
+        return byUndo.getOrDefault(false, List.of()).stream()
+                .filter(Edit.Delete.class::isInstance)
+                .map(Edit::path)
+                .filter(path ->
+                        undone.stream().noneMatch(edit -> edit.path().contains(path) || path.contains(edit.path())))
+                .toList();
+    }
+
+    /** Whether a configuration with these marks must not be sent yet. */
     boolean blocks(TargetSnapshot next, BackendChange.Marks marked) throws BackendUnavailableException {
-        
-        if (!marked.isUnconfirmed()) { return false; }
-if (next.revision().equals(destructive)) {
+
+        if (!marked.isUnconfirmed()) {
+            return false;
+        }
+        if (next.revision().equals(destructive)) {
             return true;
         }
         var query = new EffectQuery(backend, revisions);
         try {
             for (TargetSnapshot sent : revisions.snapshots()) {
                 if (sent.model().equals(next.model())
-                        && backend.features().needsConfirmation(query.of(sent, next, marked.isUndo()))) {
+                        && backend.features()
+                                .needsConfirmation(query.of(
+                                        sent,
+                                        next,
+                                        marked.isUndo() && marked.deleted().isEmpty()))) {
                     destructive = next.revision();
                     return true;
                 }

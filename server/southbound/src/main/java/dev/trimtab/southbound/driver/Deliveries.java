@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.plan.Backlog;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.connections.Backoff;
@@ -15,6 +13,8 @@ import dev.trimtab.model.Value;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.BackendContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -48,10 +48,14 @@ final class Deliveries implements AutoCloseable {
     /** The last recorded result of each transaction that is followed. */
     private final Map<Long, Followed> open = new ConcurrentHashMap<>();
 
-/** @param exceptions the remark on values that are not in effect */
-private record Followed(TargetResult last, String exceptions) {
-/** A stored result has the remark at the end of its message. */
-static Followed stored(TargetResult last) { int start = last.message().indexOf(AdapterResults.EXCEPTIONS); return new Followed(last, start < 0 ? "" : last.message().substring(start)); } }
+    /** @param exceptions the remark on values that are not in effect */
+    private record Followed(TargetResult last, String exceptions) {
+        /** A stored result has the remark at the end of its message. */
+        static Followed stored(TargetResult last) {
+            int start = last.message().indexOf(AdapterResults.EXCEPTIONS);
+            return new Followed(last, start < 0 ? "" : last.message().substring(start));
+        }
+    }
 
     /** The adapter's report on the revisions that follow {@code after}, up to the one under which the report is filed. */
     private record Report(long after, Status status, String reason) {}
@@ -66,7 +70,9 @@ static Followed stored(TargetResult last) { int start = last.message().indexOf(A
     /** The first call takes up the transactions that an earlier reconciler has left open. */
     void start() {
         if (poller.getState() == Thread.State.NEW) {
-            context.results().undelivered(context.id()).forEach(result -> open.put(result.index(), Followed.stored(result)));
+            context.results()
+                    .undelivered(context.id())
+                    .forEach(result -> open.put(result.index(), Followed.stored(result)));
             poller.start();
         }
     }
@@ -124,12 +130,15 @@ static Followed stored(TargetResult last) { int start = last.message().indexOf(A
         try {
             NavigableMap<Long, Report> reports = read();
             for (Followed one : asked) {
-TargetResult last = one.last();
+                TargetResult last = one.last();
                 // An adapter that has just restarted has no report yet.
                 Map.Entry<Long, Report> next =
                         reports.ceilingEntry(last.revision().value());
                 if (next != null) {
-                    update(last, one.exceptions(), next.getValue().after() < last.revision().value() ? next.getValue() : FORGOTTEN);
+                    update(
+                            last,
+                            one.exceptions(),
+                            next.getValue().after() < last.revision().value() ? next.getValue() : FORGOTTEN);
                 }
             }
         } catch (BackendRefusedException | BackendUnavailableException | IOException | RuntimeException e) {
@@ -149,8 +158,8 @@ TargetResult last = one.last();
         if (now.status() != last.status() || !now.message().equals(last.message())) {
             context.results().add(List.of(now));
         }
-        
-if (now.status() == Status.PENDING || now.status() == Status.REFUSED) {
+
+        if (now.status() == Status.PENDING || now.status() == Status.REFUSED) {
             open.put(now.index(), new Followed(now, exceptions));
         } else {
             open.remove(now.index());
@@ -161,11 +170,11 @@ if (now.status() == Status.PENDING || now.status() == Status.REFUSED) {
      * The remark on values that are not in effect stays at the end of the message. A message of a superseded transaction would mean a
      * refusal.
      */
-    private static String message(String exceptions, Report report) { if (exceptions.isEmpty() || report.status() == Status.SUPERSEDED) {
+    private static String message(String exceptions, Report report) {
+        if (exceptions.isEmpty() || report.status() == Status.SUPERSEDED) {
             return report.reason();
         }
-        return (report.reason().isEmpty() ? "" : report.reason() + "; ")
-                + exceptions;
+        return (report.reason().isEmpty() ? "" : report.reason() + "; ") + exceptions;
     }
 
     private NavigableMap<Long, Report> read() throws BackendRefusedException, BackendUnavailableException, IOException {

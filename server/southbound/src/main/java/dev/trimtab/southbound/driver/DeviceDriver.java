@@ -1,43 +1,44 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.state.Cause;
-import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.backend.BackendRefusedException;
-import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.apply.ChangeSender;
-import dev.trimtab.southbound.observe.DeviceConfiguration;
-import dev.trimtab.southbound.plan.DevicePlanner;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.apply.Evidence;
-import dev.trimtab.southbound.plan.Goal;
-import dev.trimtab.southbound.hold.Hold;
-import java.time.Instant;
-import dev.trimtab.southbound.backend.LeftBehind;
-import java.util.List;
-import dev.trimtab.southbound.records.LoggedChange;
 import com.google.common.collect.Maps;
-import dev.trimtab.southbound.diff.Nodes;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.southbound.observe.Observed;
-import java.util.Optional;
-import dev.trimtab.southbound.observe.OptionalReads;
-import dev.trimtab.model.Path;
-import dev.trimtab.southbound.plan.Plan;
-import java.util.function.Predicate;
-import dev.trimtab.southbound.apply.ReadBack;
-import dev.trimtab.southbound.apply.ResultRecorder;
-import dev.trimtab.model.Revision;
-import dev.trimtab.southbound.backend.RollbackTimer;
-import dev.trimtab.southbound.records.SentRevisions;
-import java.util.Set;
-import dev.trimtab.southbound.state.StateReport;
-import java.util.stream.Stream;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.ChangeSender;
+import dev.trimtab.southbound.apply.Evidence;
+import dev.trimtab.southbound.apply.ReadBack;
+import dev.trimtab.southbound.apply.ResultRecorder;
 import dev.trimtab.southbound.apply.TimedCommit;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.backend.RollbackTimer;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.OptionalReads;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.DevicePlanner;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.SentRevisions;
+import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.southbound.state.StateReport;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Delivers to a device: one atomic change, which is read before and after. */
 final class DeviceDriver implements Driver {
     private static final String UNTIMED = "without a confirmed commit on the device: only the server can undo it";
@@ -82,19 +83,27 @@ final class DeviceDriver implements Driver {
     }
 
     @Override
-    public Observed observe(TargetSnapshot configuration, boolean isHeld) { return planner.observe(configuration, isHeld, new DeviceReads(backend)); }
+    public Observed observe(TargetSnapshot configuration, boolean isHeld) {
+        return planner.observe(configuration, isHeld, new DeviceReads(backend));
+    }
 
     @Override
-    public DeviceConfiguration discover(TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException {
+    public DeviceConfiguration discover(TargetSnapshot present)
+            throws BackendRefusedException, BackendUnavailableException {
         hold.requireImportable(present);
         return DeviceConfiguration.of(present, backend, context);
     }
 
     @Override
-    public List<BackendPreview> preview(TargetChange change, TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException { return new DevicePreview(context, backend, change, present).all(); }
+    public List<BackendPreview> preview(TargetChange change, TargetSnapshot present)
+            throws BackendRefusedException, BackendUnavailableException {
+        return new DevicePreview(context, backend, change, present).all();
+    }
 
     @Override
-    public boolean isKnownByAddress() { return true; }
+    public boolean isKnownByAddress() {
+        return true;
+    }
 
     /** The device learns the term before the comparison, so that no Set of a former leader arrives after that. Source: ADR 120. */
     @Override
@@ -104,17 +113,25 @@ final class DeviceDriver implements Driver {
             provisional = null;
         }
         setAside.retry(false);
-        boolean isComparable = context.sent().unconfirmed().isEmpty() && context.lateSets().remembered().isEmpty() && context.connection().drift().readsBack();
-        return context.sent().confirmed().filter(given -> isComparable && given.model().id().equals(context.settings().model())).map(given -> Observed.of(() -> {
-            sender.fence(planner.term());
-            return observe(given, false);
-        }));
+        boolean isComparable = context.sent().unconfirmed().isEmpty()
+                && context.lateSets().remembered().isEmpty()
+                && context.connection().drift().readsBack();
+        return context.sent()
+                .confirmed()
+                .filter(given -> isComparable
+                        && given.model().id().equals(context.settings().model()))
+                .map(given -> Observed.of(() -> {
+                    sender.fence(planner.term());
+                    return observe(given, false);
+                }));
     }
 
     @Override
     public Optional<Outcome> resume() throws BackendUnavailableException, InterruptedException {
         Provisional sent = provisional;
-        if (sent == null) { return Optional.empty(); }
+        if (sent == null) {
+            return Optional.empty();
+        }
         TimedCommit.Outcome outcome;
         try {
             outcome = sent.commit().follow();
@@ -123,36 +140,47 @@ final class DeviceDriver implements Driver {
             throw e;
         }
         provisional = outcome == TimedCommit.Outcome.WAITING ? sent : null;
-        return Optional.of(switch (outcome) {
-            case WAITING -> new Outcome.Waiting("");
-            case KEPT -> confirmed(sent.goal(), sent.plan(), sent.evidence(), false);
-            case UNDONE -> new Outcome.RolledBack();
-        });
+        return Optional.of(
+                switch (outcome) {
+                    case WAITING -> new Outcome.Waiting("");
+                    case KEPT -> confirmed(sent.goal(), sent.plan(), sent.evidence(), false);
+                    case UNDONE -> new Outcome.RolledBack();
+                });
     }
 
     @Override
     public boolean hasWork(Instant now) {
-        if (setAside.nextRetry().filter(now::isAfter).isPresent()) { setAside.retry(false); }
+        if (setAside.nextRetry().filter(now::isAfter).isPresent()) {
+            setAside.retry(false);
+        }
         return setAside.hasWork() || ofParts != null;
     }
 
     @Override
-    public Optional<Instant> nextDue(Instant now) { return setAside.nextRetry().filter(now::isBefore); }
+    public Optional<Instant> nextDue(Instant now) {
+        return setAside.nextRetry().filter(now::isBefore);
+    }
 
     @Override
     public Goal next(Goal goal) throws BackendRefusedException, BackendUnavailableException {
         backlog.keepSnapshots(false);
         boolean isWhole = goal.waiting().whole();
-        if (isWhole) { setAside.retry(true); }
+        if (isWhole) {
+            setAside.retry(true);
+        }
         boolean mayTry = goal.known().applied() != null && !isWhole;
         boolean isOnlyRetry = mayTry && setAside.hasWork() && ofParts == null && goal.isRepeated(context);
-        if (!isOnlyRetry) { context.report().pending(); }
+        if (!isOnlyRetry) {
+            context.report().pending();
+        }
         if (deadline(goal).isPresent()) {
             setAside.giveUp(); // the device undoes one commit, so the change cannot be sent in parts
         }
         boolean followsSteps = goal.followsSteps() && !setAside.isActive();
         TargetSnapshot next = setAside.next(goal.to(), mayTry);
-        if (backend.rollbackTimer().isPresent()) { TimedCommit.findRollbacks(context, backend, next); }
+        if (backend.rollbackTimer().isPresent()) {
+            TimedCommit.findRollbacks(context, backend, next);
+        }
         return new Goal(next, goal.waiting(), followsSteps, goal.known(), goal.now());
     }
 
@@ -162,27 +190,43 @@ final class DeviceDriver implements Driver {
 
     @Override
     public Optional<Outcome.Waiting> obstacle(Goal goal) throws BackendUnavailableException {
-        return deadline(goal).filter(time -> !time.isAfter(goal.now())).map(_ -> new Outcome.Waiting("the commit was not confirmed in time; the device waits for its undo"));
+        return deadline(goal)
+                .filter(time -> !time.isAfter(goal.now()))
+                .map(_ -> new Outcome.Waiting("the commit was not confirmed in time; the device waits for its undo"));
     }
 
     @Override
     public Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException {
-        return planner.plan(goal, goal.changes(context), context.claimsOn(goal.to()), reads, !goal.to().revision().equals(withoutOldValues));
+        return planner.plan(
+                goal,
+                goal.changes(context),
+                context.claimsOn(goal.to()),
+                reads,
+                !goal.to().revision().equals(withoutOldValues));
     }
 
     @Override
-    public Outcome apply(Goal goal, Plan plan) throws BackendRefusedException, BackendUnavailableException, InterruptedException {
+    public Outcome apply(Goal goal, Plan plan)
+            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
         SentRevisions sent = context.sent();
-        if (!sent.isOurs()) { return new Outcome.Ended(); }
+        if (!sent.isOurs()) {
+            return new Outcome.Ended();
+        }
         sender.save(plan);
-        if (plan.change().isEmpty()) { return confirmed(goal, plan, Evidence.of(plan), false); }
+        if (plan.change().isEmpty()) {
+            return confirmed(goal, plan, Evidence.of(plan), false);
+        }
         TimedCommit commit = timer(goal);
         // No note is needed where each new session replaces the whole configuration.
         boolean isReplaced = commit == null && context.connection().exclusive() && context.correctsDrift();
-        if (!isReplaced && !sent.sending(goal.to())) { return new Outcome.Ended(); }
+        if (!isReplaced && !sent.sending(goal.to())) {
+            return new Outcome.Ended();
+        }
         boolean hadDoubts = plan.places().stream().anyMatch(context.memory()::hasDoubtsAbout);
         Evidence evidence = send(goal, plan, commit);
-        if (commit == null) { return confirmed(goal, plan, evidence, hadDoubts); }
+        if (commit == null) {
+            return confirmed(goal, plan, evidence, hadDoubts);
+        }
         provisional = new Provisional(commit, goal, plan, evidence);
         if (TimedCommit.deadline(context, goal.to()).isEmpty()) {
             probed = goal.to().revision();
@@ -190,39 +234,55 @@ final class DeviceDriver implements Driver {
         }
         recorder.provisional(goal.to(), evidence);
         doubt(evidence, hadDoubts).ifPresent(doubt -> context.report().unverified(doubt.cause(), doubt.reason()));
-        context.report().applied(goal.to().revision(), context.lateSets().threaten(goal.to().revision()));
+        context.report()
+                .applied(
+                        goal.to().revision(),
+                        context.lateSets().threaten(goal.to().revision()));
         return new Outcome.Waiting("");
     }
 
     /** A commit that was confirmed while the device was away still gets a timer. The server confirms it there if the device goes on answering. */
     private @Nullable TimedCommit timer(Goal goal) throws BackendRefusedException, BackendUnavailableException {
         RollbackTimer timer = backend.rollbackTimer().orElse(null);
-        if (timer == null) { return null; }
+        if (timer == null) {
+            return null;
+        }
         Optional<Instant> deadline = deadline(goal);
         if (deadline.isEmpty() && goal.waiting().requester() == null && hasTimedChange(goal)) {
             if (goal.to().revision().equals(probed)) {
-                throw new BackendRefusedException("the device stopped answering after this change, and its timer took it back. Undo the change, or send it without a timer: 'trimtab drift " + goal.to().target() + " --correct'");
+                throw new BackendRefusedException(
+                        "the device stopped answering after this change, and its timer took it back. Undo the change, or send it without a timer: 'trimtab drift "
+                                + goal.to().target() + " --correct'");
             }
-            deadline = Optional.of(goal.now().plus(context.connection().requestTimeout().multipliedBy(4)));
+            deadline = Optional.of(
+                    goal.now().plus(context.connection().requestTimeout().multipliedBy(4)));
         }
-        return deadline.map(time -> new TimedCommit(context, timer, goal.to(), time)).orElse(null);
+        return deadline.map(time -> new TimedCommit(context, timer, goal.to(), time))
+                .orElse(null);
     }
 
     private boolean hasTimedChange(Goal goal) {
         List<LoggedChange> changes = goal.changes(context);
-        return changes.stream().anyMatch(change -> change.lineage().isTimed() && changes.stream().noneMatch(undo -> undo.lineage().undone().equals(change.revision())));
+        return changes.stream()
+                .anyMatch(change -> change.lineage().isTimed()
+                        && changes.stream()
+                                .noneMatch(undo -> undo.lineage().undone().equals(change.revision())));
     }
 
-    private Evidence send(Goal goal, Plan plan, @Nullable TimedCommit commit) throws BackendRefusedException, BackendUnavailableException, InterruptedException {
+    private Evidence send(Goal goal, Plan plan, @Nullable TimedCommit commit)
+            throws BackendRefusedException, BackendUnavailableException, InterruptedException {
         long session = backend.session();
         ReadBack.Before before = readBack.before(plan);
         try {
             Evidence evidence = sender.send(goal, planner.parts(plan), commit, () -> readBack.after(plan, before));
-            if (evidence.status() == TargetResult.Status.DIFFERS) { context.report().differed(); }
+            if (evidence.status() == TargetResult.Status.DIFFERS) {
+                context.report().differed();
+            }
             return evidence;
         } catch (BackendUnavailableException e) {
             reads.resume();
-            if ((e.isUnanswered() || backend.session() != session) && TimedCommit.deadline(context, goal.to()).isEmpty()) {
+            if ((e.isUnanswered() || backend.session() != session)
+                    && TimedCommit.deadline(context, goal.to()).isEmpty()) {
                 probed = commit == null ? null : goal.to().revision();
                 setAside.unanswered(goal.to(), goal.steps(), String.valueOf(e.getMessage()));
             }
@@ -240,8 +300,16 @@ final class DeviceDriver implements Driver {
         if (ofParts != null) {
             recorder.arrived(sent, setAside.settled(sent, goal.steps()), evidence);
         } else if (!isRepeated || (!plan.change().isEmpty() && recorder.isUnconfirmed(sent))) {
-            String untimed = backend.whyNoRollbackTimer().filter(_ -> context.marks().isUnconfirmed(sent.target(), sent.revision())).map(why -> UNTIMED + " (" + why + ")").orElse("");
-            recorder.confirmed(goal, evidence, untimed, setAside.entries().stream().flatMap(entry -> results(entry, TargetResult.Status.REFUSED, entry.reason() + SET_ASIDE)));
+            String untimed = backend.whyNoRollbackTimer()
+                    .filter(_ -> context.marks().isUnconfirmed(sent.target(), sent.revision()))
+                    .map(why -> UNTIMED + " (" + why + ")")
+                    .orElse("");
+            recorder.confirmed(
+                    goal,
+                    evidence,
+                    untimed,
+                    setAside.entries().stream()
+                            .flatMap(entry -> results(entry, TargetResult.Status.REFUSED, entry.reason() + SET_ASIDE)));
         }
         return new Outcome.Confirmed(goal, plan, doubt(own, hadDoubts).orElse(null), ofParts == null);
     }
@@ -249,44 +317,72 @@ final class DeviceDriver implements Driver {
     private void remember(Goal goal, Plan plan, Evidence evidence) {
         Predicate<Path> isWanted = path -> !Nodes.at(plan.to(), path).isEmpty();
         if (!context.connection().exclusive()) {
-            Set<Path> kept = Maps.filterValues(evidence.leftBehind(), LeftBehind.KEPT::equals).keySet();
-            context.records().deletions().update(isWanted, plan.removed().stream().filter(path -> !kept.contains(path)).toList());
-        } else if (!plan.restoration().released().isEmpty() && goal.changes(context).stream().anyMatch(change -> change.lineage().isUndo())) {
+            Set<Path> kept = Maps.filterValues(evidence.leftBehind(), LeftBehind.KEPT::equals)
+                    .keySet();
+            context.records()
+                    .deletions()
+                    .update(
+                            isWanted,
+                            plan.removed().stream()
+                                    .filter(path -> !kept.contains(path))
+                                    .toList());
+        } else if (!plan.restoration().released().isEmpty()
+                && goal.changes(context).stream()
+                        .anyMatch(change -> change.lineage().isUndo())) {
             hold.afterUndoneImport(); // the next replacement would delete what was released
         }
         context.lateSets().alter(plan.restoration()::withoutReleased);
         context.sent().confirmed(goal.to());
-        context.report().leftBehind(evidence.leftBehind(), context.report().leftBehind().keySet().stream().filter(isWanted).toList());
+        context.report()
+                .leftBehind(
+                        evidence.leftBehind(),
+                        context.report().leftBehind().keySet().stream()
+                                .filter(isWanted)
+                                .toList());
         probed = null;
         withoutOldValues = null;
     }
 
     private static Optional<Observed.Unknown> doubt(Evidence evidence, boolean hadDoubts) {
-        if (!evidence.unknown().isEmpty()) { return Optional.of(new Observed.Unknown(Cause.NOT_SHOWN, StateReport.notShown(evidence.unknown()))); }
-        return Optional.of(Observed.Unknown.UNCOMPARED).filter(_ -> hadDoubts || evidence.isUnread() || evidence.status() == TargetResult.Status.DIFFERS);
+        if (!evidence.unknown().isEmpty()) {
+            return Optional.of(new Observed.Unknown(Cause.NOT_SHOWN, StateReport.notShown(evidence.unknown())));
+        }
+        return Optional.of(Observed.Unknown.UNCOMPARED)
+                .filter(_ -> hadDoubts || evidence.isUnread() || evidence.status() == TargetResult.Status.DIFFERS);
     }
 
     private Stream<TargetResult> results(SetAsideRecord.Entry entry, TargetResult.Status status, String message) {
-        return entry.transactions().entrySet().stream().map(one -> recorder.result(one.getKey(), one.getValue(), status, message).isolated());
+        return entry.transactions().entrySet().stream()
+                .map(one -> recorder.result(one.getKey(), one.getValue(), status, message)
+                        .isolated());
     }
 
     /** Neither a service instance nor an old value that the device refuses may block later changes. A confirmed commit is refused as a whole. */
     @Override
-    public boolean refused(Goal goal, @Nullable Plan plan, BackendRefusedException refusal) throws InterruptedException {
+    public boolean refused(Goal goal, @Nullable Plan plan, BackendRefusedException refusal)
+            throws InterruptedException {
         String reason = String.valueOf(refusal.getMessage());
         try {
-            if (TimedCommit.deadline(context, goal.to()).isEmpty() && setAside.refused(goal.to(), goal.steps(), reason)) { return false; }
+            if (TimedCommit.deadline(context, goal.to()).isEmpty()
+                    && setAside.refused(goal.to(), goal.steps(), reason)) {
+                return false;
+            }
         } catch (BackendUnavailableException _) {
             // The refusal stands as a whole until the next try.
         }
-        boolean triesLess = withoutOldValues == null && plan != null && plan.writesOldValues() && blocksLaterChange(goal);
+        boolean triesLess =
+                withoutOldValues == null && plan != null && plan.writesOldValues() && blocksLaterChange(goal);
         withoutOldValues = triesLess ? goal.to().revision() : null;
-        if (!triesLess) { recorder.refused(goal, reason, _ -> false); }
+        if (!triesLess) {
+            recorder.refused(goal, reason, _ -> false);
+        }
         return !triesLess;
     }
 
     private boolean blocksLaterChange(Goal goal) {
         List<LoggedChange> changes = goal.changes(context);
-        return changes.size() > 1 && !changes.getLast().lineage().isUndo() && !changes.getLast().isImportAt(context.id());
+        return changes.size() > 1
+                && !changes.getLast().lineage().isUndo()
+                && !changes.getLast().isImportAt(context.id());
     }
 }

@@ -1,43 +1,43 @@
 package dev.trimtab.southbound.driver;
 
-import java.util.ArrayList;
-import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.backend.BackendRefusedException;
-import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.diff.ChangedPaths;
-import java.util.stream.Collectors;
-import dev.trimtab.southbound.plan.DevicePlanner;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.southbound.plan.Goal;
-import dev.trimtab.southbound.observe.HashedLeaves;
-import dev.trimtab.engine.json.JsonWriter;
-import dev.trimtab.southbound.plan.Known;
-import java.util.List;
-import dev.trimtab.southbound.records.LoggedChange;
-import java.util.Map;
 import com.google.common.collect.Maps;
-import dev.trimtab.claims.NodeKey;
-import dev.trimtab.southbound.diff.Nodes;
-import java.util.Optional;
-import dev.trimtab.southbound.observe.OptionalReads;
-import dev.trimtab.southbound.observe.OwnedList;
-import dev.trimtab.model.Path;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.southbound.plan.Plan;
-import java.util.function.Predicate;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.plan.PriorState;
-import dev.trimtab.southbound.plan.Replay;
-import java.util.Set;
-import java.util.stream.Stream;
 import com.google.common.collect.Streams;
+import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.OptionalReads;
+import dev.trimtab.southbound.observe.OwnedList;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.DevicePlanner;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Known;
+import dev.trimtab.southbound.plan.Plan;
+import dev.trimtab.southbound.plan.PriorState;
+import dev.trimtab.southbound.plan.Replay;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Plans the change of a dry run, and says what it does at a device beyond its difference. */
 record DevicePreview(BackendContext context, Backend backend, TargetChange change, TargetSnapshot present) {
@@ -46,18 +46,35 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
     List<BackendPreview> all() throws BackendRefusedException, BackendUnavailableException {
         var logged = LoggedChange.uncommitted(change);
         TargetSnapshot after = Nodes.edited(present, logged.edits());
-        var step = new Backlog.Step(change.revision(), 0, logged.edits().stream().map(Edit::path).toList());
-        var goal = new Goal(after, new Backlog.Waiting(List.of(step), after, false, false, null), true, Known.confirmed(present), context.clock().instant());
-        Plan plan = new DevicePlanner(context, backend, 0).plan(goal, List.of(logged), context.claimsOn(present), new OptionalReads(context, backend), true);
+        var step = new Backlog.Step(
+                change.revision(), 0, logged.edits().stream().map(Edit::path).toList());
+        var goal = new Goal(
+                after,
+                new Backlog.Waiting(List.of(step), after, false, false, null),
+                true,
+                Known.confirmed(present),
+                context.clock().instant());
+        Plan plan = new DevicePlanner(context, backend, 0)
+                .plan(goal, List.of(logged), context.claimsOn(present), new OptionalReads(context, backend), true);
         List<BackendPreview> all = new ArrayList<>(new Trial(context, backend).of(change, present, plan.change()));
         for (Replay.Saving saving : plan.restoration().savings()) {
-            saving.nodes().ifPresentOrElse(nodes -> add(nodes.stream().flatMap(node -> overwritten(node, plan)), all),
-               () -> all.add(BackendPreview.unknown(context.id(), "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
+            saving.nodes()
+                    .ifPresentOrElse(
+                            nodes -> add(nodes.stream().flatMap(node -> overwritten(node, plan)), all),
+                            () -> all.add(
+                                    BackendPreview.unknown(
+                                            context.id(),
+                                            "the device cannot be read, so what this overwrites is unknown; an undo will leave what it adds")));
         }
         add(Streams.concat(released(logged), restored(plan), leftBehind(plan)), all);
         if (!context.connection().exclusive()) {
             add(ownedLists(), all);
-            add(PriorState.returning(context.records().prior(), change, present).stream().map(saved -> returns(saved.instance().path(), JsonWriter.text(saved.instance().schema(), saved.node()))), all);
+            add(
+                    PriorState.returning(context.records().prior(), change, present).stream()
+                            .map(saved -> returns(
+                                    saved.instance().path(),
+                                    JsonWriter.text(saved.instance().schema(), saved.node()))),
+                    all);
         }
         return all;
     }
@@ -66,16 +83,23 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
         List<String> lines = found.toList();
         if (!lines.isEmpty()) {
             String more = lines.size() > LINES_MAX ? "and " + (lines.size() - LINES_MAX) + " more\n" : "";
-            all.add(new BackendPreview(context.id().name(), "", BackendPreview.Outcome.CHANGE, lines.stream().limit(LINES_MAX).collect(Collectors.joining("\n", "", "\n" + more))));
+            all.add(new BackendPreview(
+                    context.id().name(),
+                    "",
+                    BackendPreview.Outcome.CHANGE,
+                    lines.stream().limit(LINES_MAX).collect(Collectors.joining("\n", "", "\n" + more))));
         }
     }
 
     private Stream<String> overwritten(Node node, Plan plan) {
-        String believed = value(present, node.path()).map(json -> ", not " + json).orElse("");
+        String believed =
+                value(present, node.path()).map(json -> ", not " + json).orElse("");
         Optional<String> next = value(plan.to(), node.path());
         return switch (node.kind()) {
-            case VALUE -> Stream.of("! " + node.path() + " is " + node.text() + " on the device" + believed + next.map(json -> "; it becomes " + json).orElse("; it is deleted"))
-                .filter(_ -> !next.equals(Optional.of(node.text())));
+            case VALUE ->
+                Stream.of("! " + node.path() + " is " + node.text() + " on the device" + believed
+                                + next.map(json -> "; it becomes " + json).orElse("; it is deleted"))
+                        .filter(_ -> !next.equals(Optional.of(node.text())));
             case ABSENT -> Stream.of("! " + node.path() + " is missing on the device");
             case UNKNOWN -> Stream.of("! " + node.path() + " cannot be saved, so an undo will leave it as it is");
             case ENTRY, ORDER -> Stream.empty();
@@ -83,44 +107,73 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
     }
 
     private static Optional<String> value(TargetSnapshot configuration, Path path) {
-        return Nodes.at(configuration, path).stream().filter(one -> Nodes.isValue(one.instance().schema())).findFirst().map(one -> JsonWriter.text(one.instance().schema(), one.node()));
+        return Nodes.at(configuration, path).stream()
+                .filter(one -> Nodes.isValue(one.instance().schema()))
+                .findFirst()
+                .map(one -> JsonWriter.text(one.instance().schema(), one.node()));
     }
 
     private Stream<String> released(LoggedChange logged) {
-        return !logged.isImportAt(context.id()) || !logged.lineage().isUndo() ? Stream.empty()
-           : Stream.of("nothing is deleted on the device, since this undoes an import" + (context.connection().exclusive() ? ". The device is exclusive, so it is then held" : ""));
+        return !logged.isImportAt(context.id()) || !logged.lineage().isUndo()
+                ? Stream.empty()
+                : Stream.of("nothing is deleted on the device, since this undoes an import"
+                        + (context.connection().exclusive() ? ". The device is exclusive, so it is then held" : ""));
     }
 
     private Stream<String> restored(Plan plan) {
         var hashed = new HashedLeaves(backend.habits(), context.connection().drift());
-        return plan.restoration().restored().stream().filter(node -> node.kind() != Kind.ORDER && !hashed.contains(PathResolver.logged(present.model(), node.path()))).map(node -> {
-            if (node.kind() == Kind.ABSENT) { return "- " + node.path() + " was missing on the device, and is left out"; }
-            return node.kind() == Kind.ENTRY || value(present, node.path()).equals(Optional.of(node.text())) ? "= " + node.path() + " stays on the device" : returns(node.path(), node.text());
-        });
+        return plan.restoration().restored().stream()
+                .filter(node -> node.kind() != Kind.ORDER
+                        && !hashed.contains(PathResolver.logged(present.model(), node.path())))
+                .map(node -> {
+                    if (node.kind() == Kind.ABSENT) {
+                        return "- " + node.path() + " was missing on the device, and is left out";
+                    }
+                    return node.kind() == Kind.ENTRY
+                                    || value(present, node.path()).equals(Optional.of(node.text()))
+                            ? "= " + node.path() + " stays on the device"
+                            : returns(node.path(), node.text());
+                });
     }
 
-    private static String returns(Path path, String json) { return "+ " + path + " " + json + " returns"; }
+    private static String returns(Path path, String json) {
+        return "+ " + path + " " + json + " returns";
+    }
 
     /** An entry that stays falls back to its defaults, which can bring a port up. */
     private Stream<String> leftBehind(Plan plan) {
         Predicate<Path> isRequested = change.rendered().negate();
-        Stream<String> entries = Maps.filterKeys(plan.leftBehind(), isRequested::test).entrySet().stream().map(left -> "! " + left.getKey() + " afterwards: " + left.getValue().words());
-        Stream<String> defaults = plan.removed().stream().filter(isRequested).filter(path -> ChangedPaths.isWithin(path, plan.leftBehind().keySet()))
-            .flatMap(path -> Nodes.at(present, path).stream())
-            .filter(leaf -> !leaf.instance().schema().defaults().isEmpty() && !Nodes.isDefault(leaf.instance().schema(), leaf.node()))
-            .map(leaf -> "! " + leaf.instance().path() + " falls back to its default, " + String.join(", ", leaf.instance().schema().defaults()));
+        Stream<String> entries = Maps.filterKeys(plan.leftBehind(), isRequested::test).entrySet().stream()
+                .map(left ->
+                        "! " + left.getKey() + " afterwards: " + left.getValue().words());
+        Stream<String> defaults = plan.removed().stream()
+                .filter(isRequested)
+                .filter(path -> ChangedPaths.isWithin(path, plan.leftBehind().keySet()))
+                .flatMap(path -> Nodes.at(present, path).stream())
+                .filter(leaf -> !leaf.instance().schema().defaults().isEmpty()
+                        && !Nodes.isDefault(leaf.instance().schema(), leaf.node()))
+                .map(leaf -> "! " + leaf.instance().path() + " falls back to its default, "
+                        + String.join(", ", leaf.instance().schema().defaults()));
         return Stream.concat(entries, defaults);
     }
 
     /** One line for each entry or leaf-list that a service removes, with what the device has now. */
     private Stream<String> ownedLists() throws BackendRefusedException, BackendUnavailableException {
-        Map<Path, Set<String>> owned = Maps.filterValues(change.ownedLists(), members -> !members.equals(TargetChange.RELEASED));
+        Map<Path, Set<String>> owned =
+                Maps.filterValues(change.ownedLists(), members -> !members.equals(TargetChange.RELEASED));
         PresentTree device = new DeviceReads(backend).at(List.copyOf(owned.keySet()), present);
-        return owned.entrySet().stream().flatMap(list -> lines(new OwnedList(present.model(), list.getKey(), device, backend.readsExactly()), member -> list.getValue().contains(member.name()))).sorted();
+        return owned.entrySet().stream()
+                .flatMap(list -> lines(
+                        new OwnedList(present.model(), list.getKey(), device, backend.readsExactly()),
+                        member -> list.getValue().contains(member.name())))
+                .sorted();
     }
 
     private static Stream<String> lines(OwnedList list, Predicate<NodeKey> stays) {
-        return Stream.concat(list.deletes(stays).stream().map(edit -> "- " + edit.path() + " " + edit.before()),
-            list.unreadable().stream().filter(entry -> !stays.test(NodeKey.of(entry))).map(entry -> "! " + entry + " cannot be removed: it has nodes that the model does not know"));
+        return Stream.concat(
+                list.deletes(stays).stream().map(edit -> "- " + edit.path() + " " + edit.before()),
+                list.unreadable().stream()
+                        .filter(entry -> !stays.test(NodeKey.of(entry)))
+                        .map(entry -> "! " + entry + " cannot be removed: it has nodes that the model does not know"));
     }
 }

@@ -1,17 +1,18 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Plan;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.southbound.observe.Observed;
 import java.util.Optional;
-import dev.trimtab.southbound.plan.Plan;
-import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.core.target.TargetSnapshot;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Delivery to one backend: {@link #observe}, {@link #plan} and {@link #apply}. The first three methods write nothing, and any thread may
  * call them. The others belong to the reconciler. Source: ADR 130.
@@ -23,7 +24,8 @@ public interface Driver {
     /** What an import would make of a configuration. */
     DeviceConfiguration discover(TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException;
 
-    List<BackendPreview> preview(TargetChange change, TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException;
+    List<BackendPreview> preview(TargetChange change, TargetSnapshot present)
+            throws BackendRefusedException, BackendUnavailableException;
 
     /** Whether another address may mean other systems. */
     boolean isKnownByAddress();
@@ -32,7 +34,9 @@ public interface Driver {
     Optional<Observed> begin();
 
     /** Goes on with a change that was left {@link Outcome.Waiting}; empty if there is none. */
-    default Optional<Outcome> resume() throws BackendUnavailableException, InterruptedException { return Optional.empty(); }
+    default Optional<Outcome> resume() throws BackendUnavailableException, InterruptedException {
+        return Optional.empty();
+    }
 
     /** Whether there is something to send even without a new revision. */
     boolean hasWork(Instant now);
@@ -49,7 +53,8 @@ public interface Driver {
     Plan plan(Goal goal) throws BackendRefusedException, BackendUnavailableException;
 
     /** Sends a plan, and records the results of its transactions. */
-    Outcome apply(Goal goal, Plan plan) throws BackendRefusedException, BackendUnavailableException, InterruptedException;
+    Outcome apply(Goal goal, Plan plan)
+            throws BackendRefusedException, BackendUnavailableException, InterruptedException;
 
     /**
      * Records a refusal.

@@ -1,12 +1,13 @@
 package dev.trimtab.southbound.driver;
 
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.SystemsBehind;
+
 /** Finds out whether a backend is a device or an adapter. No other step of delivery asks. Thread-safe. */
 public final class Drivers implements AutoCloseable {
     private final BackendContext context;
@@ -33,15 +34,23 @@ public final class Drivers implements AutoCloseable {
     public Driver get() throws BackendUnavailableException {
         long session = backend.session();
         if (session == 0) {
-            throw new BackendUnavailableException(backend.problem().isEmpty() ? "there is no connection" : backend.problem());
+            throw new BackendUnavailableException(
+                    backend.problem().isEmpty() ? "there is no connection" : backend.problem());
         }
         if (identity.session() != session) {
             identity = new Identity(session, SystemsBehind.areToldWith(Observation.modules(backend)));
         }
         Backend.Features features = backend.features();
-        return identity.isAdapter() || context.connection().adapter() != null || features.hasEffects() || features.wantsEachTransaction() ? adapter : device;
+        return identity.isAdapter()
+                        || context.connection().adapter() != null
+                        || features.hasEffects()
+                        || features.wantsEachTransaction()
+                ? adapter
+                : device;
     }
 
     @Override
-    public void close() { adapter.close(); }
+    public void close() {
+        adapter.close();
+    }
 }

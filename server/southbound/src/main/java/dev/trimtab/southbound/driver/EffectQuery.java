@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
@@ -9,6 +8,7 @@ import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.records.SentRevisions;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +49,8 @@ public record EffectQuery(Backend backend, SentRevisions revisions) {
 
     private <T> T ask(TargetSnapshot before, Question<T> question)
             throws BackendRefusedException, BackendUnavailableException {
-        TargetSnapshot base = revisions.confirmed()
+        TargetSnapshot base = revisions
+                .confirmed()
                 .filter(confirmed -> confirmed.model().equals(before.model()))
                 .orElse(null);
         Optional<T> answer = base == null ? Optional.empty() : question.on(name(base), difference(base, before));

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.history.Transaction;
@@ -10,6 +8,8 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.BackendContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +30,6 @@ final class InstanceTransactions {
                 .distinct()
                 .mapToObj(context.log()::transaction)
                 .flatMap(Optional::stream)
-                
                 .filter(transaction -> transaction.targets().containsKey(target))
                 .toList();
     }

@@ -1,9 +1,10 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.plan.Goal;
-import org.jspecify.annotations.Nullable;
 import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Plan;
+import org.jspecify.annotations.Nullable;
+
 /** What became of a plan that the backend did not refuse. */
 public sealed interface Outcome {
     /**

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
@@ -18,6 +17,7 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Connector;
+import dev.trimtab.southbound.records.BackendRecords;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

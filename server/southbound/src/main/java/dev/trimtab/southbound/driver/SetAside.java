@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.plan.Backlog;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claim;
@@ -19,10 +17,12 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.plan.InstanceChanges;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.driver.SetAsideRecord.Entry;
 import dev.trimtab.southbound.driver.SetAsideRecord.Overlay;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.InstanceChanges;
+import dev.trimtab.southbound.records.BackendContext;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.BackendRecords;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,8 +18,9 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.southbound.plan.InstanceChanges;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.plan.InstanceChanges;
+import dev.trimtab.southbound.records.BackendRecords;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.southbound.records.ChangeLog;
-import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.ChangeLog;
+import dev.trimtab.southbound.records.SentRevisions;
 
 /**
  * Gives a backend that asks for it each transaction in a Set of its own, with its author and comment. A refused transaction goes with the
@@ -53,7 +53,8 @@ final class TransactionSequence {
     /** The change with its transaction. What a backend gets when it is added, or once more, is nobody's transaction. */
     BackendChange attributed(BackendChange change, TargetSnapshot sent) {
         Revision revision = sent.revision();
-        boolean isNew = revisions.confirmed()
+        boolean isNew = revisions
+                .confirmed()
                 .map(confirmed -> confirmed.revision().compareTo(revision) < 0)
                 .orElseGet(() -> backlog.first(revision)
                         .filter(step -> step.revision().equals(revision))
@@ -61,7 +62,6 @@ final class TransactionSequence {
         return !isNew || !backend.features().wantsEachTransaction()
                 ? change
                 : log.transaction(sent.transaction())
-                        
                         .map(made -> change.with(new BackendChange.Origin(
                                 sent.transaction(), made.principal(), made.comment(), made.time())))
                         .orElse(change);

@@ -1,21 +1,21 @@
 package dev.trimtab.southbound.hold;
 
-import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.core.log.BackendId;
-import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
-import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.engine.failure.Failure;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Decides whether one backend may get changes. A hold ends when a comparison finds no harm, or when somebody corrects the backend. Thread-safe. */
 public final class Hold {
@@ -45,10 +45,18 @@ public final class Hold {
         private final Cause cause;
         private final String event;
 
-        Reason(Cause cause, String event) { this.cause = cause; this.event = event; }
+        Reason(Cause cause, String event) {
+            this.cause = cause;
+            this.event = event;
+        }
     }
 
-    Hold(ConfigStore store, Table<Holds.Entry> table, BackendId backend, ConnectionSettings connection, StateReport report) {
+    Hold(
+            ConfigStore store,
+            Table<Holds.Entry> table,
+            BackendId backend,
+            ConnectionSettings connection,
+            StateReport report) {
         this.table = table;
         this.locations = new Table<>(store, BackendRecords.LOCATIONS, Codec.TEXT);
         this.id = Holds.id(backend);
@@ -68,7 +76,9 @@ public final class Hold {
         locations.put(id, trusted);
         if (!isRestored) {
             reason = Reason.UNRESTORED;
-        } else if (table.get(id).filter(entry -> entry.state() != Holds.State.RELEASED).isPresent()) {
+        } else if (table.get(id)
+                .filter(entry -> entry.state() != Holds.State.RELEASED)
+                .isPresent()) {
             reason = Reason.RESTORE;
         } else if (!trusted.equals(location)) {
             reason = trusted.equals(NOWHERE) ? Reason.UNDONE_IMPORT : Reason.NEW_ADDRESS;
@@ -80,34 +90,47 @@ public final class Hold {
         reason = Reason.UNDONE_IMPORT;
     }
 
-    public boolean isOn() { return reason != null; }
+    public boolean isOn() {
+        return reason != null;
+    }
 
     /** A target that is not restored is empty by accident, so no comparison says anything. */
-    public boolean isComparable() { return reason != Reason.UNRESTORED; }
+    public boolean isComparable() {
+        return reason != Reason.UNRESTORED;
+    }
 
     /** Says why nothing is sent, until a comparison says more. */
     public void announce(boolean isConnected) {
         Reason now = reason;
         if (now == Reason.UNRESTORED) {
-            report.problem(now.cause, "the target is not restored, so nothing is sent until 'trimtab git release " + target + "'; 'trimtab git' says why");
+            report.problem(
+                    now.cause,
+                    "the target is not restored, so nothing is sent until 'trimtab git release " + target
+                            + "'; 'trimtab git' says why");
         } else if (now != null && isConnected) {
             report.problem(now.cause, "it is compared after " + now.event + " before it gets anything");
         }
     }
 
     /** Whether a configuration was committed after the restore that holds the backend. */
-    public boolean isNewer(TargetSnapshot configuration) { return reason == Reason.RESTORE && configuration.transaction() >= restoredAt; }
+    public boolean isNewer(TargetSnapshot configuration) {
+        return reason == Reason.RESTORE && configuration.transaction() >= restoredAt;
+    }
 
     public void requireImportable(TargetSnapshot present) {
         if (isNewer(present)) {
-            throw new Failure.FailedPrecondition("target " + target + " is held, and an import would drop what was committed since the restore;"
-                + " first end the hold with 'trimtab drift " + target + "' and --adopt or --correct").asException();
+            throw new Failure.FailedPrecondition("target " + target
+                            + " is held, and an import would drop what was committed since the restore;"
+                            + " first end the hold with 'trimtab drift " + target + "' and --adopt or --correct")
+                    .asException();
         }
     }
 
     /** Ends the hold of a backend whose systems are the same at any address. */
     public synchronized void trustAddress() {
-        if (reason == Reason.NEW_ADDRESS) { release(); }
+        if (reason == Reason.NEW_ADDRESS) {
+            release();
+        }
     }
 
     /**
@@ -117,8 +140,14 @@ public final class Hold {
      * @param fill requests the whole configuration, for an empty replacement
      */
     public synchronized void judge(Observed.Compared found, int differences, Runnable fill) {
-        boolean isVerified = reason != Reason.RESTORE || ( uses(Stream.concat(found.differences(), found.others().stream())) && found.isConclusive());
-        if (reason == Reason.NEW_ADDRESS && differences > 0 && found.others().isEmpty() && found.differences().allMatch(edit -> edit.before() == null)) {
+        boolean isVerified = reason != Reason.RESTORE
+                || (found.unfit().isEmpty()
+                        && uses(Stream.concat(found.differences(), found.others().stream()))
+                        && found.isConclusive());
+        if (reason == Reason.NEW_ADDRESS
+                && differences > 0
+                && found.others().isEmpty()
+                && found.differences().allMatch(edit -> edit.before() == null)) {
             fill.run();
             release();
         } else if (differences > 0) {
@@ -136,8 +165,12 @@ public final class Hold {
         if (has(Holds.State.CORRECTED)) {
             release();
         } else if (now != null) {
-            report.held(now.cause, "held since " + now.event + ", because " + why + ". It gets nothing until you " + (now == Reason.NEW_ADDRESS ? "set the address back, or " : "")
-               + (canAdopt ? "adopt what it has, or " : "") + "run 'trimtab drift " + target + " --correct'");
+            report.held(
+                    now.cause,
+                    "held since " + now.event + ", because " + why + ". It gets nothing until you "
+                            + (now == Reason.NEW_ADDRESS ? "set the address back, or " : "")
+                            + (canAdopt ? "adopt what it has, or " : "") + "run 'trimtab drift " + target
+                            + " --correct'");
         }
     }
 
@@ -173,7 +206,7 @@ public final class Hold {
     public synchronized void correct(boolean freesValues) {
         if (freesValues) {
             table.remove(id);
-release();
+            release();
         } else if (has(Holds.State.UNREAD)) {
             table.update(id, entry -> entry.map(one -> new Holds.Entry(Holds.State.CORRECTED, one.values())));
         } else if (!has(Holds.State.CORRECTED)) {
@@ -182,12 +215,12 @@ release();
     }
 
     private void release() {
-locations.put(id, location);
+        locations.put(id, location);
         table.update(
                 id,
                 entry -> entry.filter(one -> !one.values().isEmpty())
                         .map(one -> new Holds.Entry(Holds.State.RELEASED, one.values())));
-reason = reason == Reason.UNRESTORED ? reason : null;
+        reason = reason == Reason.UNRESTORED ? reason : null;
     }
 
     private boolean has(Holds.State state) {

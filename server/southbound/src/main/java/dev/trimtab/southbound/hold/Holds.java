@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.hold;
 
-import dev.trimtab.southbound.records.BackendRecords;
-import dev.trimtab.core.target.ConnectionSettings;
-import java.util.function.Function;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.candidate.UsedValues;
@@ -10,16 +7,19 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The stored holds of all backends, and the values that those used at the restore. Thread-safe; calls block. */
 public final class Holds implements UsedValues {
-    
+
     private static final int CHANGES_AT_ONCE = 1000;
 
     private static final Codec<Entry> CODEC =
@@ -29,7 +29,7 @@ public final class Holds implements UsedValues {
             });
 
     private final ConfigStore store;
-private final Function<TargetId, Set<String>> backends;
+    private final Function<TargetId, Set<String>> backends;
     private final Table<Entry> table;
 
     /** The names are stored. */
@@ -46,7 +46,7 @@ private final Function<TargetId, Set<String>> backends;
     record Entry(State state, List<String> values) {}
 
     public Holds(ConfigStore store, Function<TargetId, Set<String>> backends) {
-this.backends = backends;
+        this.backends = backends;
         this.store = store;
         this.table = new Table<>(store, BackendRecords.HOLDS, CODEC);
     }
@@ -67,7 +67,9 @@ this.backends = backends;
     }
 
     /** The hold of one backend, which may be over or never have begun. */
-    public Hold of(BackendId backend, ConnectionSettings connection, StateReport report) { return new Hold(store, table, backend, connection, report); }
+    public Hold of(BackendId backend, ConnectionSettings connection, StateReport report) {
+        return new Hold(store, table, backend, connection, report);
+    }
 
     static String id(BackendId backend) {
         return backend.target() + "#" + backend.name();
@@ -78,8 +80,9 @@ this.backends = backends;
         Set<String> used = new HashSet<>();
         for (Table.Row<Entry> row : table.rows()) {
             int mark = row.id().indexOf('#');
-var target = new TargetId(row.id().substring(0, mark));
-if (targets.contains(target) && backends.apply(target).contains(row.id().substring(mark + 1))) {
+            var target = new TargetId(row.id().substring(0, mark));
+            if (targets.contains(target)
+                    && backends.apply(target).contains(row.id().substring(mark + 1))) {
                 Entry entry = row.value();
                 if (entry.state() == State.UNREAD) {
                     throw new Failure.FailedPrecondition(

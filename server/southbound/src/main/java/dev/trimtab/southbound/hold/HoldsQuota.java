@@ -1,7 +1,7 @@
 package dev.trimtab.southbound.hold;
 
-import dev.trimtab.southbound.records.BackendRecords;
 import dev.trimtab.core.log.RecordQuota;
+import dev.trimtab.southbound.records.BackendRecords;
 
 /** The store's room for the {@link Holds}. */
 public final class HoldsQuota extends RecordQuota {

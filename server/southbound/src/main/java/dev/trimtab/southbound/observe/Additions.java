@@ -1,9 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.diff.LeafListValues;
-import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
@@ -14,6 +10,10 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.LeafListValues;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.records.DeviceMemory;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

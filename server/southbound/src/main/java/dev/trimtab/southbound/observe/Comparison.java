@@ -1,9 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.diff.LeafListValues;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.Notation;
-import dev.trimtab.southbound.diff.UserOrder;
 import com.google.common.collect.Iterables;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -13,6 +9,10 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.LeafListValues;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.Notation;
+import dev.trimtab.southbound.diff.UserOrder;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;

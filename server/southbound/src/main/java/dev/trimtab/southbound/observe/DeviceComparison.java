@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.state.Cause;
-import dev.trimtab.southbound.diff.ChangedPaths;
-import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -15,10 +12,13 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.Observation;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,8 +39,6 @@ public final class DeviceComparison {
     private final List<Edit> additions = new ArrayList<>();
     private final List<Path> unknown = new ArrayList<>();
 
-    
-
     private DeviceComparison(BackendContext context, TargetSnapshot given, PresentTree present) {
         this.given = given;
         this.settings = context.connection().drift();
@@ -49,31 +47,38 @@ public final class DeviceComparison {
     }
 
     /** How much of a device is read, and what the configuration of others means. */
-public enum Scope {
-  /** The top nodes in which we have, or had, something. */
-  OURS,
-  WHOLE,
-  /** All of it, and whatever others have configured is a difference. */
-  EXCLUSIVE
-}
+    public enum Scope {
+        /** The top nodes in which we have, or had, something. */
+        OURS,
+        WHOLE,
+        /** All of it, and whatever others have configured is a difference. */
+        EXCLUSIVE
+    }
 
-public static Observed of(BackendContext context, TargetSnapshot given, Backend backend, DeviceReads device, Scope scope) {
-  return Observed.of(() -> compare(context, given, backend, device, scope));
-}
+    public static Observed of(
+            BackendContext context, TargetSnapshot given, Backend backend, DeviceReads device, Scope scope) {
+        return Observed.of(() -> compare(context, given, backend, device, scope));
+    }
 
-private static Observed compare(BackendContext context, TargetSnapshot given, Backend backend, DeviceReads device, Scope scope) throws BackendRefusedException, BackendUnavailableException {
-  List<TargetSnapshot> late = context.lateSets().remembered().stream().filter(one -> one.model().equals(given.model())).toList();
-  List<Path> deleted = context.records().deletions().paths();
-  List<TargetSnapshot> ours =
+    private static Observed compare(
+            BackendContext context, TargetSnapshot given, Backend backend, DeviceReads device, Scope scope)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<TargetSnapshot> late = context.lateSets().remembered().stream()
+                .filter(one -> one.model().equals(given.model()))
+                .toList();
+        List<Path> deleted = context.records().deletions().paths();
+        List<TargetSnapshot> ours =
                 Stream.concat(Stream.of(given), late.stream()).toList();
         if (Nodes.below(given, Instance.root(given.model())).isEmpty()
                 && Observation.modules(backend).isEmpty()) {
             backend.read(Path.ROOT); // there is nothing to compare, but it has to answer
         }
         PresentTree present = scope == Scope.OURS ? device.all(ours, deleted, given) : device.whole(given);
-if (!present.isUnderstood()) {
-  return new Observed.Unknown(Cause.NOT_UNDERSTOOD, "the backend reports only nodes that the model does not know: it has lost its configuration, or reports it in other terms");
-}
+        if (!present.isUnderstood()) {
+            return new Observed.Unknown(
+                    Cause.NOT_UNDERSTOOD,
+                    "the backend reports only nodes that the model does not know: it has lost its configuration, or reports it in other terms");
+        }
         Claims claims = context.claimsOn(given);
         var check = new DeviceComparison(context, given, present);
         var comparison = new Comparison(
@@ -94,8 +99,8 @@ if (!present.isUnderstood()) {
         check.edits.addAll(kept);
         var additions = new Additions(given.model(), ours, present, backend.readsExactly());
         Set<Path> returned = scope == Scope.EXCLUSIVE ? Set.of() : check.addReturned(deleted, additions);
-List<Edit.Delete> others = scope == Scope.OURS ? List.of() : additions.ofOthersAnywhere(check.memory);
-if (scope == Scope.EXCLUSIVE) {
+        List<Edit.Delete> others = scope == Scope.OURS ? List.of() : additions.ofOthersAnywhere(check.memory);
+        if (scope == Scope.EXCLUSIVE) {
             check.addAdditions(others, _ -> true);
         } else {
             check.addAdditions(additions.ofOthers(Path.ROOT, check.memory), check.settings::isStrict);
@@ -104,30 +109,40 @@ if (scope == Scope.EXCLUSIVE) {
         leftovers.addAll(check.withoutPasswords(new HashedLeaves(backend.habits(), check.settings)));
         check.forgetShown();
         check.edits.removeIf(context::isEnvironment);
-return new Observed.Compared(check.edits,
+        return new Observed.Compared(
+                check.edits,
                 List.of(),
                 leftovers,
                 check.additions,
                 check.unknown,
                 kept.stream().map(Edit::path).collect(Collectors.toSet()),
-                returned, check.orders(),
+                returned,
+                check.orders(),
                 comparison.losesMost(check.edits),
                 others,
-                check.unknown.isEmpty() && !check.hidesPassword() && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty())); }
+                check.unknown.isEmpty()
+                        && !check.hidesPassword()
+                        && (scope != Scope.EXCLUSIVE || present.foreign().isEmpty()));
+    }
 
-private boolean hidesPassword() {
-  return memory.paths(DeviceMemory.Kind.HASHED).stream().anyMatch(password -> memory.knows(DeviceMemory.Kind.HASHED, password, null));
-}
+    private boolean hidesPassword() {
+        return memory.paths(DeviceMemory.Kind.HASHED).stream()
+                .anyMatch(password -> memory.knows(DeviceMemory.Kind.HASHED, password, null));
+    }
 
-/** At a strict path, a node that is back is an addition like any other. */
-private Set<Path> addReturned(List<Path> deleted, Additions added) {
-  Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
-  List<Edit.Delete> returned = ChangedPaths.outermost(deleted).stream()
-     .filter(path -> Nodes.isKnown(given.model(), path) && Nodes.at(given, path).isEmpty() && !settings.isStrict(path) && !ChangedPaths.isWithin(path, differing))
-     .flatMap(path -> added.at(path, true).stream()).toList();
-  edits.addAll(returned);
-  return returned.stream().map(Edit::path).collect(Collectors.toSet());
-}
+    /** At a strict path, a node that is back is an addition like any other. */
+    private Set<Path> addReturned(List<Path> deleted, Additions added) {
+        Set<Path> differing = edits.stream().map(Edit::path).collect(Collectors.toSet());
+        List<Edit.Delete> returned = ChangedPaths.outermost(deleted).stream()
+                .filter(path -> Nodes.isKnown(given.model(), path)
+                        && Nodes.at(given, path).isEmpty()
+                        && !settings.isStrict(path)
+                        && !ChangedPaths.isWithin(path, differing))
+                .flatMap(path -> added.at(path, true).stream())
+                .toList();
+        edits.addAll(returned);
+        return returned.stream().map(Edit::path).collect(Collectors.toSet());
+    }
 
     private void addDifference(Edit.Put edit) {
         if (edit.before() == null && (memory.hides(edit.path()) || present.isUnreadable(edit.path()))) {

@@ -1,11 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.schema.Match;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
@@ -14,8 +8,10 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.validation.Verdict;
@@ -25,6 +21,10 @@ import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.StaleNodes;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeviceMemory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +44,6 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 public record DeviceConfiguration(
         String json, List<Violation> foreign, @Nullable Revision basis) {
     private static final JsonWriter.Options CONFIGURED = new JsonWriter.Options(true, false, Content.CONFIG, 0);
-    
 
     public DeviceConfiguration {
         foreign = List.copyOf(foreign);
@@ -55,26 +54,36 @@ public record DeviceConfiguration(
     }
 
     /** Reads a device. A configured value that it hides, or shows only as a mask or as its known hash, stays as it is. */
-public static DeviceConfiguration of(TargetSnapshot now, Backend backend, BackendContext context) throws BackendRefusedException, BackendUnavailableException {
-  LoadedModel model = now.model();
-  PresentTree present = new HashedLeaves(backend.habits(), context.connection().drift()).withoutMasks(model, PresentTree.of(model, backend.read(Path.ROOT), null));
-  var comparison = new Comparison(now, present, _ -> false);
-  comparison.add(Path.ROOT);
-  DeviceMemory memory = context.memory();
-  List<Edit> unseen = new ArrayList<>(comparison.differences());
-  unseen.removeIf(edit -> !memory.knows(DeviceMemory.Kind.HASHED, edit.path(), edit.before())
-       && !(edit.before() == null && (memory.hides(edit.path()) || present.isUnreadable(edit.path()) || present.isUnfit(edit.path()))));
-  NormalizedNode root = Nodes.written(Nodes.with(now, present.tree()), unseen).root();
-  return fitting(now.served(), JsonWriter.write(model.root(), root, CONFIGURED, Visibility.ALL), present.foreign());
-}
+    public static DeviceConfiguration of(TargetSnapshot now, Backend backend, BackendContext context)
+            throws BackendRefusedException, BackendUnavailableException {
+        LoadedModel model = now.model();
+        PresentTree present = new HashedLeaves(
+                        backend.habits(), context.connection().drift())
+                .withoutMasks(model, PresentTree.of(model, backend.read(Path.ROOT), null));
+        var comparison = new Comparison(now, present, _ -> false);
+        comparison.add(Path.ROOT);
+        DeviceMemory memory = context.memory();
+        List<Edit> unseen = new ArrayList<>(comparison.differences());
+        unseen.removeIf(edit -> !memory.knows(DeviceMemory.Kind.HASHED, edit.path(), edit.before())
+                && !(edit.before() == null
+                        && (memory.hides(edit.path())
+                                || present.isUnreadable(edit.path())
+                                || present.isUnfit(edit.path()))));
+        NormalizedNode root =
+                Nodes.written(Nodes.with(now, present.tree()), unseen).root();
+        return fitting(
+                now.served(), JsonWriter.write(model.root(), root, CONFIGURED, Visibility.ALL), present.foreign());
+    }
 
-/** The outermost nodes of a configuration that an import deletes. */
-public List<Match> deleted(TargetSnapshot present) {
-  TargetSnapshot imported = Nodes.written(Nodes.empty(present), List.of(new Edit.Put(Path.ROOT, json, null)));
-  return StaleNodes.of(present, imported, Path.ROOT).stream().filter(node -> imported.read(node.instance().id()).isEmpty()).toList();
-}
+    /** The outermost nodes of a configuration that an import deletes. */
+    public List<Match> deleted(TargetSnapshot present) {
+        TargetSnapshot imported = Nodes.written(Nodes.empty(present), List.of(new Edit.Put(Path.ROOT, json, null)));
+        return StaleNodes.of(present, imported, Path.ROOT).stream()
+                .filter(node -> imported.read(node.instance().id()).isEmpty())
+                .toList();
+    }
 
-/** The same for a target in which services have values. */
+    /** The same for a target in which services have values. */
     public DeviceConfiguration beside(Claims claims, TargetSnapshot present) {
         return claims.isEmpty()
                 ? this

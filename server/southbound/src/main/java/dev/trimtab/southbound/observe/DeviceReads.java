@@ -1,9 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.diff.ChangedPaths;
-import dev.trimtab.southbound.diff.Nodes;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
@@ -18,12 +14,16 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.Backend.Reading;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a device at one moment, such as while a change is planned, and caches the answers. Not thread-safe. */
 public final class DeviceReads {
@@ -35,11 +35,11 @@ public final class DeviceReads {
     private final Map<Path, PresentTree> trees = new HashMap<>();
 
     /** The answer of {@link #beforeWriting}, and the paths that it covers. */
-private @Nullable PresentTree touched;
+    private @Nullable PresentTree touched;
 
-private Set<Path> covered = Set.of();
+    private Set<Path> covered = Set.of();
 
-public DeviceReads(Backend backend) {
+    public DeviceReads(Backend backend) {
         this.backend = backend;
     }
 
@@ -75,18 +75,21 @@ public DeviceReads(Backend backend) {
     }
 
     /** As {@link #at(List, TargetSnapshot)} for places that may not exist. The answer serves later questions too. */
-public PresentTree beforeWriting(List<Path> places, TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
-  List<Path> paths = readable(intended.model(), places.stream());
-  if (touched == null || !paths.stream().allMatch(path -> ChangedPaths.isWithin(path, covered))) {
-    // gNMI fails a Get of several paths if one does not exist.
-    List<Path> asked = paths.size() > 1 && !areExact() ? readable(intended.model(), places.stream().map(Path::parent)) : paths;
-    touched = at(asked, intended);
-    covered = Set.copyOf(asked);
-  }
-  return touched;
-}
+    public PresentTree beforeWriting(List<Path> places, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<Path> paths = readable(intended.model(), places.stream());
+        if (touched == null || !paths.stream().allMatch(path -> ChangedPaths.isWithin(path, covered))) {
+            // gNMI fails a Get of several paths if one does not exist.
+            List<Path> asked = paths.size() > 1 && !areExact()
+                    ? readable(intended.model(), places.stream().map(Path::parent))
+                    : paths;
+            touched = at(asked, intended);
+            covered = Set.copyOf(asked);
+        }
+        return touched;
+    }
 
-private static int depth(List<Path> paths) {
+    private static int depth(List<Path> paths) {
         return paths.stream().mapToInt(path -> path.elements().size()).max().orElse(0);
     }
 
@@ -115,15 +118,22 @@ private static int depth(List<Path> paths) {
     /** The device's configuration in all top nodes in which some configurations have something. Each is one request, to bound its size. */
     public PresentTree all(List<TargetSnapshot> configurations, TargetSnapshot intended)
             throws BackendRefusedException, BackendUnavailableException {
-        return all(configurations, List.of(), intended); }
+        return all(configurations, List.of(), intended);
+    }
 
-/** The same, and in the top nodes of some paths. */
-PresentTree all(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended) throws BackendRefusedException, BackendUnavailableException {
-List<Reading> readings = new ArrayList<>();
-Stream<Path> ours = configurations.stream().filter(one -> one.model().equals(intended.model())).flatMap(DeviceReads::tops);
-Stream<Path> others = more.stream().map(path -> Path.of(path.elements().getFirst())).distinct().filter(top -> Nodes.isKnown(intended.model(), top))
-   .map(top -> top.elements().getFirst().keys().isEmpty() ? top : Path.ROOT);
-for (Path top : ChangedPaths.outermost(Stream.concat(ours, others).toList())) {
+    /** The same, and in the top nodes of some paths. */
+    PresentTree all(List<TargetSnapshot> configurations, List<Path> more, TargetSnapshot intended)
+            throws BackendRefusedException, BackendUnavailableException {
+        List<Reading> readings = new ArrayList<>();
+        Stream<Path> ours = configurations.stream()
+                .filter(one -> one.model().equals(intended.model()))
+                .flatMap(DeviceReads::tops);
+        Stream<Path> others = more.stream()
+                .map(path -> Path.of(path.elements().getFirst()))
+                .distinct()
+                .filter(top -> Nodes.isKnown(intended.model(), top))
+                .map(top -> top.elements().getFirst().keys().isEmpty() ? top : Path.ROOT);
+        for (Path top : ChangedPaths.outermost(Stream.concat(ours, others).toList())) {
             readings.addAll(read(top));
         }
         return PresentTree.of(intended.model(), readings, intended.root());
@@ -173,7 +183,9 @@ for (Path top : ChangedPaths.outermost(Stream.concat(ours, others).toList())) {
     /** A tree with all that the device has of an ordered list; empty if it does not tell. */
     public Optional<PresentTree> ofList(Instance list, TargetSnapshot intended) throws BackendUnavailableException {
         Path around = aroundOrderedLists(list);
-if (ChangedPaths.isWithin(around, covered)) { return Optional.ofNullable(touched); }
+        if (ChangedPaths.isWithin(around, covered)) {
+            return Optional.ofNullable(touched);
+        }
         try {
             if (!trees.containsKey(around)) {
                 trees.put(around, PresentTree.of(intended.model(), read(around), intended.root()));

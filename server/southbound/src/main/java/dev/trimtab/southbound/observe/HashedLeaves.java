@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.model.Path;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Leaves;
@@ -15,9 +13,11 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.type.LeafType;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.Value;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -46,9 +46,11 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
     }
 
     /** Whether a leaf beside a password holds its hash, as far as its name tells. */
-public static boolean namesHash(Path leaf) { return leaf.elements().getLast().name().matches(".*(hash|crypt).*"); }
+    public static boolean namesHash(Path leaf) {
+        return leaf.elements().getLast().name().matches(".*(hash|crypt).*");
+    }
 
-public boolean contains(Instance at) {
+    public boolean contains(Instance at) {
         SchemaNode leaf = at.schema();
         return Nodes.isValue(leaf)
                 && (leaf.isSecret()

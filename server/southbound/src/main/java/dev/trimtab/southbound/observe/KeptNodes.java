@@ -1,13 +1,13 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.diff.ChangedPaths;
-import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.DeviceMemory.Fact;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,22 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.southbound.state.Cause;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.model.Path;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** The result of comparing a backend with a configuration: same, differs, or unknown. */
 public sealed interface Observed {
     /** The backend could not be compared. */
     record Unknown(Cause cause, String reason) implements Observed {
-public static final Unknown UNCOMPARED = new Unknown(Cause.UNCOMPARED, "the device has not been compared since the last change");
-}
+        public static final Unknown UNCOMPARED =
+                new Unknown(Cause.UNCOMPARED, "the device has not been compared since the last change");
+    }
 
     /**
      * The backend was read.
@@ -30,15 +32,30 @@ public static final Unknown UNCOMPARED = new Unknown(Cause.UNCOMPARED, "the devi
      * @param hasLostMost whether it lacks most of the configuration, as after a reset
      * @param others all that others have configured; only if it was read whole
      * @param isConclusive false if it may differ where nothing shows, as in a password that it never returns
-     
+     *
      */
-    record Compared(List<Edit> edits, List<Edit> unfit, Set<Path> leftovers, List<Edit> additions, List<Path> unknown, Set<Path> kept, Set<Path> returned,
-            Map<Path, List<Path>> orders, boolean hasLostMost, List<Edit.Delete> others, boolean isConclusive) implements Observed {
-        public Stream<Edit> differences() { return Stream.concat(edits.stream(), unfit.stream()); }
+    record Compared(
+            List<Edit> edits,
+            List<Edit> unfit,
+            Set<Path> leftovers,
+            List<Edit> additions,
+            List<Path> unknown,
+            Set<Path> kept,
+            Set<Path> returned,
+            Map<Path, List<Path>> orders,
+            boolean hasLostMost,
+            List<Edit.Delete> others,
+            boolean isConclusive)
+            implements Observed {
+        public Stream<Edit> differences() {
+            return Stream.concat(edits.stream(), unfit.stream());
+        }
 
         /** The differences that a correction overwrites. */
         public List<Edit> correctable(boolean isRequested) {
-            return differences().filter(edit -> isRequested || !returned.contains(edit.path())).toList();
+            return differences()
+                    .filter(edit -> isRequested || !returned.contains(edit.path()))
+                    .toList();
         }
     }
 

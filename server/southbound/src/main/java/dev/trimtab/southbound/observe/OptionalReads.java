@@ -1,13 +1,14 @@
 package dev.trimtab.southbound.observe;
 
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.records.BackendContext;
 import java.time.Instant;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Optional;
+
 /** The reads before and after a change. Their failure blocks no change. Not thread-safe. */
 public final class OptionalReads {
     private static final Logger log = LoggerFactory.getLogger(OptionalReads.class);
@@ -37,14 +38,21 @@ public final class OptionalReads {
             boolean timedOut = e instanceof BackendUnavailableException failure && failure.isUnanswered();
             if (timedOut) {
                 pausedSession = session;
-                pausedUntil = context.clock().instant().plus(context.connection().drift().interval());
+                pausedUntil = context.clock()
+                        .instant()
+                        .plus(context.connection().drift().interval());
             }
-            (e instanceof BackendRefusedException ? log.atDebug() : log.atWarn()).addKeyValue("target", context.id()).addKeyValue("reason", e.getMessage())
-                .addKeyValue("paused", timedOut).log("the device cannot be read at a change");
+            (e instanceof BackendRefusedException ? log.atDebug() : log.atWarn())
+                    .addKeyValue("target", context.id())
+                    .addKeyValue("reason", e.getMessage())
+                    .addKeyValue("paused", timedOut)
+                    .log("the device cannot be read at a change");
             return Optional.empty();
         }
     }
 
     /** Ends the pause: a write has failed too, so the device was away. */
-    public void resume() { pausedUntil = Instant.MIN; }
+    public void resume() {
+        pausedUntil = Instant.MIN;
+    }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
@@ -11,6 +10,7 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.Nodes;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

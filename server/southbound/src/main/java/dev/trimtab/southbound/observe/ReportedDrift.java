@@ -1,15 +1,16 @@
 package dev.trimtab.southbound.observe;
 
-import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonReader;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.southbound.backend.Inspection.Difference;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.records.BackendContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,14 +42,31 @@ public final class ReportedDrift {
             }
         }
         edits.removeIf(context::isEnvironment);
-boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
+        boolean hasLostMost = lost > 0 && 2 * lost > Nodes.leaves(given.root());
         return new Observed.Compared(
-                edits, unfit, Set.of(), List.of(), List.of(), Set.of(), Set.of(), Map.of(), hasLostMost, List.of(), true);
+                edits,
+                unfit,
+                Set.of(),
+                List.of(),
+                List.of(),
+                Set.of(),
+                Set.of(),
+                Map.of(),
+                hasLostMost,
+                List.of(),
+                true);
     }
 
     private static boolean fits(TargetSnapshot given, Instance at, String json) {
         return JsonReader.read(given.model(), at, json.getBytes(StandardCharsets.UTF_8), true, Content.CONFIG)
                 .violations()
                 .isEmpty();
+    }
+
+    /** Whether an adapter describes a whole object in words. Those have no secrets, even if the node has. */
+    public static boolean isDescription(Edit edit, SchemaNode node) {
+        return !Nodes.isValue(node)
+                && edit instanceof Edit.Put put
+                && put.json().startsWith("\"");
     }
 }

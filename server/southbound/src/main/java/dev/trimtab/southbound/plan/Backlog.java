@@ -43,11 +43,11 @@ public final class Backlog {
     private long answered;
 
     /** The last request of a user, with its value of {@link #asked}. */
-private @Nullable Principal requester;
+    private @Nullable Principal requester;
 
-private long requested;
+    private long requested;
 
-private boolean signalled;
+    private boolean signalled;
     private boolean closed;
 
     /**
@@ -67,9 +67,14 @@ private boolean signalled;
      * @param newest where the steps lead; null if there are none
      * @param incomplete whether there were changes whose paths are not known
      * @param whole whether the backend is to get the whole configuration
- * @param requester who has asked for that; null if the server has
+     * @param requester who has asked for that; null if the server has
      */
-    public record Waiting(List<Step> steps, @Nullable TargetSnapshot newest, boolean incomplete, boolean whole, @Nullable Principal requester) {
+    public record Waiting(
+            List<Step> steps,
+            @Nullable TargetSnapshot newest,
+            boolean incomplete,
+            boolean whole,
+            @Nullable Principal requester) {
         /** Without the steps that come after a configuration. */
         public Waiting upTo(TargetSnapshot last) {
             return new Waiting(
@@ -78,7 +83,8 @@ private boolean signalled;
                             .toList(),
                     last,
                     incomplete,
-                    whole, requester);
+                    whole,
+                    requester);
         }
     }
 
@@ -135,10 +141,17 @@ private boolean signalled;
     }
 
     /** Requests that the backend gets the whole configuration. */
-    public synchronized void correct() { asked++; signal(); }
+    public synchronized void correct() {
+        asked++;
+        signal();
+    }
 
-/** The same for a user. */
-public synchronized void correct(Principal user) { correct(); requester = user; requested = asked; }
+    /** The same for a user. */
+    public synchronized void correct(Principal user) {
+        correct();
+        requester = user;
+        requested = asked;
+    }
 
     public synchronized void signal() {
         signalled = true;
@@ -156,7 +169,12 @@ public synchronized void correct(Principal user) { correct(); requester = user; 
 
     public synchronized Waiting waiting() {
         seen = asked;
-        return new Waiting(List.copyOf(steps), newest, forgotten != null, asked > answered, requested > answered ? requester : null);
+        return new Waiting(
+                List.copyOf(steps),
+                newest,
+                forgotten != null,
+                asked > answered,
+                requested > answered ? requester : null);
     }
 
     /** The backend has got the whole configuration, if that was asked for, and the changes still wait for their results. */

@@ -1,13 +1,13 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.records.PriorValues;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.PriorValues;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,8 @@ public record Basis(
         Claims claims,
         PriorValues prior,
         DeviceMemory memory,
-        List<RulePattern> strictPaths, ChangePlanner.Options options) {
+        List<RulePattern> strictPaths,
+        ChangePlanner.Options options) {
     boolean isStrict(Path node) {
         return strictPaths.stream().anyMatch(pattern -> pattern.covers(node));
     }

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.diff.Updates;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.engine.schema.Instance;
@@ -18,6 +16,8 @@ import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.BackendChange.Replacement;
 import dev.trimtab.southbound.backend.BackendChange.Update;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Updates;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,22 +1,23 @@
 package dev.trimtab.southbound.plan;
 
+import com.google.common.collect.Maps;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendChange;
-import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.claims.Claims;
-import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Difference;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeviceMemory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import com.google.common.collect.Maps;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.model.Path;
 import java.util.stream.Stream;
-import dev.trimtab.core.target.TargetSnapshot;
+
 /** Turns a route into the operations of one Set. */
 public record ChangePlanner(BackendContext context, long term) {
     /**
@@ -27,20 +28,40 @@ public record ChangePlanner(BackendContext context, long term) {
      * @param writesOldValues false if the backend has refused the saved values
      * @param unwanted further nodes to delete
      */
-    public record Options(boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted) {}
+    public record Options(
+            boolean isCorrection, Map<Path, List<String>> orders, boolean writesOldValues, List<Path> unwanted) {}
 
     /** Touches only what the server has set. */
-    public Plan shared(Restoration restoration, Claims claims, Options options, DeviceReads reads) throws BackendRefusedException, BackendUnavailableException {
+    public Plan shared(Restoration restoration, Claims claims, Options options, DeviceReads reads)
+            throws BackendRefusedException, BackendUnavailableException {
         Route route = restoration.route();
-        var basis = new Basis(Route.allSent(context), context.sent().confirmed(), claims, context.records().prior(), context.memory(),
-            options.isCorrection() ? context.connection().drift().strictPaths() : List.of(), options);
-        SharedDeviceDiff diff = route.isWhole() ? SharedDeviceDiff.whole(route.from(), route.to(), basis, reads) : SharedDeviceDiff.between(route.from(), route.to(), basis, route.touched(), reads);
+        var basis = new Basis(
+                Route.allSent(context),
+                context.sent().confirmed(),
+                claims,
+                context.records().prior(),
+                context.memory(),
+                options.isCorrection() ? context.connection().drift().strictPaths() : List.of(),
+                options);
+        SharedDeviceDiff diff = route.isWhole()
+                ? SharedDeviceDiff.whole(route.from(), route.to(), basis, reads)
+                : SharedDeviceDiff.between(route.from(), route.to(), basis, route.touched(), reads);
         Map<Path, LeftBehind> leftBehind = new LinkedHashMap<>(diff.leftBehind());
         leftBehind.putAll(unrestored(restoration));
         if (!options.writesOldValues()) {
-            diff.prior().restored().forEach(node -> leftBehind.put(node.instance().path(), LeftBehind.UNRESTORED));
+            diff.prior()
+                    .restored()
+                    .forEach(node -> leftBehind.put(node.instance().path(), LeftBehind.UNRESTORED));
         }
-        return new Plan(diff.change(term), restoration, diff.places(), diff.removed(), leftBehind, List.of(), reads, diff.prior());
+        return new Plan(
+                diff.change(term),
+                restoration,
+                diff.places(),
+                diff.removed(),
+                leftBehind,
+                List.of(),
+                reads,
+                diff.prior());
     }
 
     /** Replaces the nodes that differ, whatever the backend has in them. */
@@ -49,14 +70,23 @@ public record ChangePlanner(BackendContext context, long term) {
         TargetSnapshot to = route.to();
         if (!route.isWhole()) {
             BackendChange change = Difference.between(term, route.from(), to, route.touched());
-            List<Path> places = Stream.concat(change.deletes().stream(), change.replacements().stream().map(BackendChange.Replacement::path)).toList();
-            return new Plan(change, restoration, places, change.deletes(), unrestored(restoration), List.of(), reads, null);
+            List<Path> places = Stream.concat(
+                            change.deletes().stream(),
+                            change.replacements().stream().map(BackendChange.Replacement::path))
+                    .toList();
+            return new Plan(
+                    change, restoration, places, change.deletes(), unrestored(restoration), List.of(), reads, null);
         }
         // A NETCONF device is replaced by a comparison with what it shows.
-        List<Path> hidden = context.memory().paths(DeviceMemory.Kind.HIDDEN).stream().filter(path -> Nodes.isKnown(to.model(), path) && Nodes.at(to, path).isEmpty()).toList();
+        List<Path> hidden = context.memory().paths(DeviceMemory.Kind.HIDDEN).stream()
+                .filter(path ->
+                        Nodes.isKnown(to.model(), path) && Nodes.at(to, path).isEmpty())
+                .toList();
         var change = new BackendChange(term, hidden, Difference.whole(term, to).replacements(), List.of());
         return new Plan(change, restoration, List.of(Path.ROOT), route.removed(), Map.of(), List.of(), reads, null);
     }
 
-    private static Map<Path, LeftBehind> unrestored(Restoration restoration) { return Maps.toMap(restoration.unrestored(), _ -> LeftBehind.UNRESTORED); }
+    private static Map<Path, LeftBehind> unrestored(Restoration restoration) {
+        return Maps.toMap(restoration.unrestored(), _ -> LeftBehind.UNRESTORED);
+    }
 }

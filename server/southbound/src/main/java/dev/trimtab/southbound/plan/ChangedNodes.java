@@ -1,27 +1,27 @@
 package dev.trimtab.southbound.plan;
 
-import java.util.stream.Collectors;
-import dev.trimtab.southbound.observe.Comparison;
-import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
-import java.util.LinkedHashMap;
-import java.util.List;
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.southbound.records.LoggedChange;
-import java.util.Map;
-import dev.trimtab.southbound.diff.Nodes;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.engine.schema.PathResolver;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.Comparison;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * The leaves, leaf-lists and entries that some edits change.
@@ -33,32 +33,55 @@ record ChangedNodes(TargetSnapshot before, TargetSnapshot after, List<Path> plac
     static ChangedNodes of(LoggedChange logged, List<Edit> all, TargetSnapshot like) {
         Predicate<Path> isRendered = logged.change().rendered();
         LoadedModel model = like.model();
-        List<Edit> edits = all.stream().filter(edit -> logged.change().model().equals(model.id()) && !edit.path().hasWildcard() && !isRendered.test(edit.path())).toList();
-        TargetSnapshot parents = Nodes.changed(Nodes.empty(like), draft -> edits.forEach(edit -> TreeEdits.createParents(draft, model, PathResolver.logged(model, edit.path()))));
-        return new ChangedNodes(Nodes.written(parents, TreeEdits.reverse(edits)), Nodes.written(parents, edits), edits.stream().map(Edit::path).toList(), isRendered);
+        List<Edit> edits = all.stream()
+                .filter(edit -> logged.change().model().equals(model.id())
+                        && !edit.path().hasWildcard()
+                        && !isRendered.test(edit.path()))
+                .toList();
+        TargetSnapshot parents = Nodes.changed(
+                Nodes.empty(like),
+                draft -> edits.forEach(
+                        edit -> TreeEdits.createParents(draft, model, PathResolver.logged(model, edit.path()))));
+        return new ChangedNodes(
+                Nodes.written(parents, TreeEdits.reverse(edits)),
+                Nodes.written(parents, edits),
+                edits.stream().map(Edit::path).toList(),
+                isRendered);
     }
 
-    ChangedNodes reversed() { return new ChangedNodes(after, before, places, isRendered); }
+    ChangedNodes reversed() {
+        return new ChangedNodes(after, before, places, isRendered);
+    }
 
     boolean contains(Path node) {
-        return Nodes.isKnown(after.model(), node) && !isRendered.test(node) && (!agree(before, after, PathResolver.logged(after.model(), node)) || places.contains(node));
+        return Nodes.isKnown(after.model(), node)
+                && !isRendered.test(node)
+                && (!agree(before, after, PathResolver.logged(after.model(), node)) || places.contains(node));
     }
 
     /** Whether two configurations have the same value at a node. Of an entry, only its existence counts. */
     static boolean agree(TargetSnapshot one, TargetSnapshot other, Instance at) {
         NormalizedNode first = one.read(at.id()).orElse(null);
         NormalizedNode second = other.read(at.id()).orElse(null);
-        return first == null || second == null ? first == null && second == null : !Nodes.isValue(at.schema()) || Comparison.isSame(at.schema(), first, second);
+        return first == null || second == null
+                ? first == null && second == null
+                : !Nodes.isValue(at.schema()) || Comparison.isSame(at.schema(), first, second);
     }
 
     /** Visits them from the top. The visitor says whether to go on inside an entry. */
-    void walk(Predicate<Instance> visitor) { places.forEach(place -> walk(place, visitor)); }
+    void walk(Predicate<Instance> visitor) {
+        places.forEach(place -> walk(place, visitor));
+    }
 
     private void walk(Path pattern, Predicate<Instance> visitor) {
         Map<Path, Instance> found = new LinkedHashMap<>();
-        Stream.of(after, before).flatMap(side -> Nodes.at(side, pattern).stream()).forEach(node -> found.put(node.instance().path(), node.instance()));
+        Stream.of(after, before)
+                .flatMap(side -> Nodes.at(side, pattern).stream())
+                .forEach(node -> found.put(node.instance().path(), node.instance()));
         found.forEach((path, at) -> {
-            if (!at.schema().config() || at.schema().isKey() || path.hasWildcard() || isRendered.test(path)) { return; }
+            if (!at.schema().config() || at.schema().isKey() || path.hasWildcard() || isRendered.test(path)) {
+                return;
+            }
             boolean isValue = Nodes.isValue(at.schema());
             boolean isChanged = (isValue || Nodes.isEntity(at)) && !agree(before, after, at);
             if ((!isChanged || visitor.test(at)) && !isValue) {
@@ -85,7 +108,18 @@ record ChangedNodes(TargetSnapshot before, TargetSnapshot after, List<Path> plac
         } else {
             nodes.put(at.path(), new Node(at.path(), node == null ? Kind.ABSENT : Kind.ENTRY, "", cause));
         }
-        if (node != null && UserOrder.isEntry(at)) { nodes.computeIfAbsent(Nodes.list(at.path()), list -> order(tree, list, cause)); } }
+        if (node != null && UserOrder.isEntry(at)) {
+            nodes.computeIfAbsent(Nodes.list(at.path()), list -> order(tree, list, cause));
+        }
+    }
 
-static Node order(TargetSnapshot tree, Path list, Path cause) { return new Node(list, Kind.ORDER, Nodes.at(tree, list).stream().map(entry -> entry.instance().path().toString()).collect(Collectors.joining("\n")), cause); }
+    static Node order(TargetSnapshot tree, Path list, Path cause) {
+        return new Node(
+                list,
+                Kind.ORDER,
+                Nodes.at(tree, list).stream()
+                        .map(entry -> entry.instance().path().toString())
+                        .collect(Collectors.joining("\n")),
+                cause);
+    }
 }

@@ -1,72 +1,102 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.claims.Claims;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.target.ConnectionSettings;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
-import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
-import dev.trimtab.claims.Claims;
-import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.southbound.observe.DeviceComparison;
-import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.engine.tree.Edit;
-import java.util.List;
-import dev.trimtab.southbound.records.LoggedChange;
-import java.util.Map;
 import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.observe.Observed;
-import java.util.Optional;
-import dev.trimtab.southbound.observe.OptionalReads;
-import dev.trimtab.model.Path;
-import java.util.Set;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.southbound.observe.DeviceComparison;
 import dev.trimtab.southbound.observe.DeviceComparison.Scope;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.OptionalReads;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Plans the changes of a device, for delivery and for previews. Reads the device, and writes nothing. */
 public record DevicePlanner(BackendContext context, Backend backend, long term) {
     /** Compares the device with a configuration, and with the imports that have followed it: those count as delivered. */
     public Observed observe(TargetSnapshot configuration, boolean isWhole, DeviceReads reads) {
-        TargetSnapshot now = context.targets().find(configuration.target()).map(TargetView::snapshot).orElse(configuration);
+        TargetSnapshot now = context.targets()
+                .find(configuration.target())
+                .map(TargetView::snapshot)
+                .orElse(configuration);
         List<Edit> imported = context.log().between(Optional.of(configuration.revision()), now, Map.of()).stream()
-            .filter(change -> change.isImportAt(context.id()) && change.change().model().equals(configuration.model().id()))
-            .flatMap(change -> change.edits().stream()).toList();
+                .filter(change -> change.isImportAt(context.id())
+                        && change.change().model().equals(configuration.model().id()))
+                .flatMap(change -> change.edits().stream())
+                .toList();
         Scope shared = isWhole ? Scope.WHOLE : Scope.OURS;
-        return DeviceComparison.of(context, Nodes.written(configuration, imported), backend, reads, context.connection().exclusive() ? Scope.EXCLUSIVE : shared);
+        return DeviceComparison.of(
+                context,
+                Nodes.written(configuration, imported),
+                backend,
+                reads,
+                context.connection().exclusive() ? Scope.EXCLUSIVE : shared);
     }
 
     /**
      * @param changes those that lead to the goal. With an import among them, the device gets no more than the difference
      * @param writesOldValues false if the device has refused them
      */
-    public Plan plan(Goal goal, List<LoggedChange> changes, Claims claims, OptionalReads optional, boolean writesOldValues) throws BackendRefusedException, BackendUnavailableException {
+    public Plan plan(
+            Goal goal, List<LoggedChange> changes, Claims claims, OptionalReads optional, boolean writesOldValues)
+            throws BackendRefusedException, BackendUnavailableException {
         var reads = new DeviceReads(backend);
         boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(context.id()));
         Route route = Route.of(goal, context, hasImport || !context.correctsDrift());
         boolean isWhole = goal.waiting().whole() || (route.isWhole() && !hasImport);
-        var replay = new Replay(context, backend, route, changes, places -> optional.read(() -> reads.beforeWriting(places, goal.to())));
+        var replay = new Replay(
+                context,
+                backend,
+                route,
+                changes,
+                places -> optional.read(() -> reads.beforeWriting(places, goal.to())));
         if (goal.hasForgottenUndo(context, changes)) {
-            route.removed().stream().filter(path -> Nodes.isKnown(goal.to().model(), path)).forEach(replay::leaveAlone);
+            route.removed().stream()
+                    .filter(path -> Nodes.isKnown(goal.to().model(), path))
+                    .forEach(replay::leaveAlone);
         }
         Restoration restoration = replay.result(claims, isWhole, writesOldValues);
         List<Edit> drift = isWhole ? drift(goal, reads) : List.of();
         Set<Path> deleted = Set.copyOf(context.records().deletions().paths());
-        List<Path> unwanted = drift.stream().filter(Edit.Delete.class::isInstance).map(Edit::path)
-            .filter(path -> (context.connection().exclusive() || ChangedPaths.isWithin(path, deleted)) && Nodes.at(restoration.route().to(), path).isEmpty()).toList();
-        
-        var options = new ChangePlanner.Options(goal.waiting().whole(), restoration.orders(), writesOldValues, unwanted);
-        return operations(restoration, claims, options, reads).correcting(context.sent().confirmed().isEmpty() ? List.of() : drift);
+        List<Path> unwanted = drift.stream()
+                .filter(Edit.Delete.class::isInstance)
+                .map(Edit::path)
+                .filter(path -> (context.connection().exclusive() || ChangedPaths.isWithin(path, deleted))
+                        && Nodes.at(restoration.route().to(), path).isEmpty())
+                .toList();
+
+        var options =
+                new ChangePlanner.Options(goal.waiting().whole(), restoration.orders(), writesOldValues, unwanted);
+        return operations(restoration, claims, options, reads)
+                .correcting(context.sent().confirmed().isEmpty() ? List.of() : drift);
     }
 
     /** A replacement of everything in several parts would empty the device meanwhile. It is sent as deletes and updates. */
-    private Plan operations(Restoration restoration, Claims claims, ChangePlanner.Options options, DeviceReads reads) throws BackendRefusedException, BackendUnavailableException {
+    private Plan operations(Restoration restoration, Claims claims, ChangePlanner.Options options, DeviceReads reads)
+            throws BackendRefusedException, BackendUnavailableException {
         var planner = new ChangePlanner(context, term);
         if (context.connection().exclusive()) {
             Plan plan = planner.exclusive(restoration, reads);
-            if (!restoration.route().isWhole()) { return plan.with(Difference.forDevice(plan.change(), plan.from(), plan.to())); }
-            if (parts(plan).size() == 1) { return plan; }
+            if (!restoration.route().isWhole()) {
+                return plan.with(Difference.forDevice(plan.change(), plan.from(), plan.to()));
+            }
+            if (parts(plan).size() == 1) {
+                return plan;
+            }
         }
         return planner.shared(restoration, claims, options, reads);
     }
@@ -74,16 +104,23 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
     /** The Sets that a plan is sent as. */
     public List<BackendChange> parts(Plan plan) {
         ConnectionSettings.Messages messages = context.connection().messages();
-        return messages.sendInParts() ? ChangeParts.of(plan.change(), plan.to().model(), messages.bytesMax(), backend.encoding()) : List.of(plan.change());
+        return messages.sendInParts()
+                ? ChangeParts.of(plan.change(), plan.to().model(), messages.bytesMax(), backend.encoding())
+                : List.of(plan.change());
     }
 
     /** What the whole configuration overwrites, but for the places of the changes that wait. */
     private List<Edit> drift(Goal goal, DeviceReads reads) {
         TargetSnapshot to = goal.to();
-        Optional<TargetSnapshot> confirmed = context.sent().confirmed().filter(one -> one.model().equals(to.model()));
+        Optional<TargetSnapshot> confirmed =
+                context.sent().confirmed().filter(one -> one.model().equals(to.model()));
         if ((confirmed.isEmpty() && !context.connection().messages().sendInParts())
-                || !(observe(confirmed.orElse(to), false, reads) instanceof Observed.Compared found)) { return List.of(); }
+                || !(observe(confirmed.orElse(to), false, reads) instanceof Observed.Compared found)) {
+            return List.of();
+        }
         Set<Path> changed = Set.copyOf(Route.between(Route.allSent(context), to).touched());
-        return found.correctable(goal.waiting().requester() != null).stream().filter(edit -> !ChangedPaths.isWithin(edit.path(), changed)).toList();
+        return found.correctable(goal.waiting().requester() != null).stream()
+                .filter(edit -> !ChangedPaths.isWithin(edit.path(), changed))
+                .toList();
     }
 }

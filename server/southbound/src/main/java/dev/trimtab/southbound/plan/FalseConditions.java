@@ -1,7 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.diff.Nodes;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
@@ -12,6 +10,8 @@ import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.engine.validation.Validator;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Nodes;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -1,10 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.observe.Additions;
-import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -12,6 +7,11 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.Additions;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.DeviceMemory;
 import java.util.List;
 import java.util.function.Predicate;
 

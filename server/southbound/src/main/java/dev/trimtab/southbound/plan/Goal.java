@@ -1,34 +1,53 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.records.BackendContext;
-import java.util.stream.Collectors;
+import dev.trimtab.southbound.records.LoggedChange;
 import java.time.Instant;
 import java.util.List;
-import dev.trimtab.southbound.records.LoggedChange;
-import dev.trimtab.model.Revision;
-import dev.trimtab.core.target.TargetSnapshot;
+import java.util.stream.Collectors;
+
 /**
  * The configuration that one round delivers.
  *
  * @param followsSteps whether the waiting steps name every path at which the backend differs
  */
 public record Goal(TargetSnapshot to, Backlog.Waiting waiting, boolean followsSteps, Known known, Instant now) {
-    public List<Backlog.Step> steps() { return waiting.steps(); }
+    public List<Backlog.Step> steps() {
+        return waiting.steps();
+    }
 
     /** The changes on the way from what the backend confirmed last. */
     public List<LoggedChange> changes(BackendContext context) {
-        return context.log().between(context.sent().confirmed().map(TargetSnapshot::revision), to,
-            steps().stream().collect(Collectors.toMap(Backlog.Step::revision, Backlog.Step::transaction, Math::max)));
+        return context.log()
+                .between(
+                        context.sent().confirmed().map(TargetSnapshot::revision),
+                        to,
+                        steps().stream()
+                                .collect(Collectors.toMap(
+                                        Backlog.Step::revision, Backlog.Step::transaction, Math::max)));
     }
 
     /** Whether the backend has confirmed this revision before. */
     public boolean isRepeated(BackendContext context) {
-        return context.sent().confirmed().filter(last -> last.revision().equals(to.revision())).isPresent();
+        return context.sent()
+                .confirmed()
+                .filter(last -> last.revision().equals(to.revision()))
+                .isPresent();
     }
 
-/** Whether retention has deleted an undo that came before these {@link #changes}. */
-public boolean hasForgottenUndo(BackendContext context, List<LoggedChange> changes) {
-  Revision last = changes.isEmpty() ? to.revision() : context.log().previous(to.target(), changes.getFirst().revision());
-  return context.sent().confirmed().map(TargetSnapshot::revision).filter(from -> !followsSteps && from.compareTo(last) < 0 && context.marks().hasUndo(to.target(), from, last)).isPresent();
-}
+    /** Whether retention has deleted an undo that came before these {@link #changes}. */
+    public boolean hasForgottenUndo(BackendContext context, List<LoggedChange> changes) {
+        Revision last = changes.isEmpty()
+                ? to.revision()
+                : context.log().previous(to.target(), changes.getFirst().revision());
+        return context.sent()
+                .confirmed()
+                .map(TargetSnapshot::revision)
+                .filter(from -> !followsSteps
+                        && from.compareTo(last) < 0
+                        && context.marks().hasUndo(to.target(), from, last))
+                .isPresent();
+    }
 }

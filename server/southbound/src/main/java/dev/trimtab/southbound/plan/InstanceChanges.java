@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.diff.ChangedPaths;
-import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.diff.Nodes;
 import com.google.common.collect.Maps;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.SetMultimap;
@@ -23,6 +20,9 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

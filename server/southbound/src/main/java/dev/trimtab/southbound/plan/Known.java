@@ -1,7 +1,8 @@
 package dev.trimtab.southbound.plan;
 
-import org.jspecify.annotations.Nullable;
 import dev.trimtab.core.target.TargetSnapshot;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a reconciler knows of its backend.
  *
@@ -13,12 +14,20 @@ import dev.trimtab.core.target.TargetSnapshot;
 public record Known(@Nullable TargetSnapshot applied, boolean isBehindBacklog, boolean hasRefused, boolean hasFailed) {
     public static final Known NOTHING = new Known(null, true, false, false);
 
-    public static Known confirmed(TargetSnapshot configuration) { return new Known(configuration, false, false, false); }
+    public static Known confirmed(TargetSnapshot configuration) {
+        return new Known(configuration, false, false, false);
+    }
 
     /** A comparison has found this configuration; null if none has. */
-    public Known found(@Nullable TargetSnapshot configuration) { return new Known(configuration, true, hasRefused, hasFailed); }
+    public Known found(@Nullable TargetSnapshot configuration) {
+        return new Known(configuration, true, hasRefused, hasFailed);
+    }
 
-    public Known refused() { return new Known(applied, isBehindBacklog, true, hasFailed); }
+    public Known refused() {
+        return new Known(applied, isBehindBacklog, true, hasFailed);
+    }
 
-    public Known failed() { return new Known(null, isBehindBacklog, hasRefused, true); }
+    public Known failed() {
+        return new Known(null, isBehindBacklog, hasRefused, true);
+    }
 }

@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.diff.Updates;
 import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.core.target.TargetSnapshot;
@@ -18,6 +15,9 @@ import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Violation;
 import dev.trimtab.southbound.backend.BackendChange.Update;
 import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.Updates;
+import dev.trimtab.southbound.observe.PresentTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

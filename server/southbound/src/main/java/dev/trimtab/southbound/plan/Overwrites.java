@@ -1,28 +1,28 @@
 package dev.trimtab.southbound.plan;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
-import java.util.HashMap;
-import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.Overwritten.Kind;
+import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.model.Path;
-import dev.trimtab.model.PathElement;
-import dev.trimtab.engine.schema.PathResolver;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.engine.schema.SchemaNode;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.southbound.diff.UserOrder;
-import dev.trimtab.southbound.records.Overwritten.Kind;
-import dev.trimtab.southbound.records.Overwritten.Node;
 
 /** Finds what one change overwrites at a shared device, where that is not what the configuration had. */
 record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext context, Backend backend) {
@@ -31,7 +31,8 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
         Set<Path> places = new LinkedHashSet<>();
         var conditions = new FalseConditions(intended);
         changed.walk(at -> {
-            places.add(UserOrder.isEntry(at) || hashed().contains(at) ? at.path().parent() : at.path());
+            places.add(
+                    UserOrder.isEntry(at) || hashed().contains(at) ? at.path().parent() : at.path());
             if (changed.after().read(at.id()).isPresent()) {
                 Nodes.otherCases(intended.model(), at).forEach(other -> places.add(other.path()));
                 conditions.scope(at.path()).ifPresent(places::add);
@@ -52,7 +53,7 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
         Map<Path, Node> nodes = new LinkedHashMap<>();
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         Map<Path, Path> lists = new HashMap<>();
-List<Instance> written = new ArrayList<>();
+        List<Instance> written = new ArrayList<>();
         changed.walk(at -> {
             boolean wasConfigured = changed.before().read(at.id()).isPresent();
             boolean isShown = present.configures(at, backend.readsExactly());
@@ -65,22 +66,33 @@ List<Instance> written = new ArrayList<>();
                 }
             }
             changed.after().read(at.id()).ifPresent(_ -> written.add(at));
-if (isShown && UserOrder.isEntry(at)) { lists.putIfAbsent(Nodes.list(at.path()), at.path()); }
+            if (isShown && UserOrder.isEntry(at)) {
+                lists.putIfAbsent(Nodes.list(at.path()), at.path());
+            }
             return isShown;
         });
-        changed.places().stream().filter(place -> UserOrder.isList(PathResolver.logged(intended.model(), place))).forEach(list -> lists.putIfAbsent(list, list));
-lists.forEach((list, cause) -> {
-  Node order = ChangedNodes.order(shown, list, cause);
-  if (earlier.stream().noneMatch(one -> ChangedNodes.order(one, list, cause).equals(order))) { nodes.put(list, order); }
-});
-displaced(written, present).forEach((place, cause) ->
-            new ChangedNodes(Nodes.empty(intended), shown, List.of(place), _ -> false).walk(at -> {
-                boolean isOurs = earlier.stream().anyMatch(one -> one.read(at.id()).isPresent());
-                if (!isOurs && !Nodes.isDefault(at.schema(), shown.read(at.id()).orElseThrow())) {
-                    ChangedNodes.describe(shown, at, cause, nodes);
-                }
-                return true;
-            }));
+        changed.places().stream()
+                .filter(place -> UserOrder.isList(PathResolver.logged(intended.model(), place)))
+                .forEach(list -> lists.putIfAbsent(list, list));
+        lists.forEach((list, cause) -> {
+            Node order = ChangedNodes.order(shown, list, cause);
+            if (earlier.stream()
+                    .noneMatch(one -> ChangedNodes.order(one, list, cause).equals(order))) {
+                nodes.put(list, order);
+            }
+        });
+        displaced(written, present)
+                .forEach((place, cause) -> new ChangedNodes(Nodes.empty(intended), shown, List.of(place), _ -> false)
+                        .walk(at -> {
+                            boolean isOurs = earlier.stream()
+                                    .anyMatch(one -> one.read(at.id()).isPresent());
+                            if (!isOurs
+                                    && !Nodes.isDefault(
+                                            at.schema(), shown.read(at.id()).orElseThrow())) {
+                                ChangedNodes.describe(shown, at, cause, nodes);
+                            }
+                            return true;
+                        }));
         return nodes;
     }
 
@@ -88,17 +100,35 @@ displaced(written, present).forEach((place, cause) ->
     private boolean isUnknown(Instance at, PresentTree present, List<TargetSnapshot> earlier) {
         Path path = at.path();
         boolean isShown = present.tree().readNode(at.id()).isPresent();
-        if (!isShown && (present.isUnreadable(path) || present.isUnfit(path) || context.memory().hides(path))) { return true; }
-        return hashed().contains(at) && (isShown || changed.before().read(at.id()).isPresent()
-            || PathResolver.expand(intended.model(), path.parent().child(PathElement.ANY), present.root()).stream().anyMatch(beside -> HashedLeaves.namesHash(beside.instance().path()))
-            || Nodes.entityAround(intended.model(), path).filter(entry -> earlier.stream().allMatch(one -> one.read(entry.id()).isEmpty())).isPresent());
+        if (!isShown
+                && (present.isUnreadable(path)
+                        || present.isUnfit(path)
+                        || context.memory().hides(path))) {
+            return true;
+        }
+        return hashed().contains(at)
+                && (isShown
+                        || changed.before().read(at.id()).isPresent()
+                        || PathResolver.expand(intended.model(), path.parent().child(PathElement.ANY), present.root())
+                                .stream()
+                                .anyMatch(beside ->
+                                        HashedLeaves.namesHash(beside.instance().path()))
+                        || Nodes.entityAround(intended.model(), path)
+                                .filter(entry -> earlier.stream()
+                                        .allMatch(one -> one.read(entry.id()).isEmpty()))
+                                .isPresent());
     }
 
     /** Without read-back nobody knows which nodes the device hides. */
     private boolean isDrift(Instance at, TargetSnapshot shown) {
         SchemaNode schema = at.schema();
-        return shown.read(at.id()).isPresent() ? !ChangedNodes.agree(shown, changed.before(), at)
-            : context.connection().drift().readsBack() && !schema.mandatory() && !Nodes.repeatsKey(schema) && !Nodes.isDefault(schema, changed.before().read(at.id()).orElseThrow());
+        return shown.read(at.id()).isPresent()
+                ? !ChangedNodes.agree(shown, changed.before(), at)
+                : context.connection().drift().readsBack()
+                        && !schema.mandatory()
+                        && !Nodes.repeatsKey(schema)
+                        && !Nodes.isDefault(
+                                schema, changed.before().read(at.id()).orElseThrow());
     }
 
     /** The nodes that the device deletes by itself, each with the written node that is the cause. */
@@ -108,10 +138,16 @@ displaced(written, present).forEach((place, cause) ->
         Map<Path, Path> scopes = new HashMap<>();
         for (Instance at : written) {
             Nodes.otherCases(intended.model(), at).forEach(other -> displaced.putIfAbsent(other.path(), at.path()));
-            conditions.scope(at.path()).filter(_ -> !at.isEntry()).ifPresent(scope -> scopes.putIfAbsent(scope, at.path()));
+            conditions
+                    .scope(at.path())
+                    .filter(_ -> !at.isEntry())
+                    .ifPresent(scope -> scopes.putIfAbsent(scope, at.path()));
         }
         for (Path lost : scopes.isEmpty() ? List.<Path>of() : conditions.lost(present.root(), scopes.keySet())) {
-            Stream.iterate(lost, path -> !path.isRoot(), Path::parent).flatMap(path -> Stream.ofNullable(scopes.get(path))).findFirst().ifPresent(cause -> displaced.putIfAbsent(lost, cause));
+            Stream.iterate(lost, path -> !path.isRoot(), Path::parent)
+                    .flatMap(path -> Stream.ofNullable(scopes.get(path)))
+                    .findFirst()
+                    .ifPresent(cause -> displaced.putIfAbsent(lost, cause));
         }
         return displaced;
     }
@@ -121,8 +157,14 @@ displaced(written, present).forEach((place, cause) ->
         TargetSnapshot shown = Nodes.with(intended, present.tree());
         var isMissing = new AtomicBoolean();
         changed.walk(at -> {
-            boolean isDefault = changed.after().read(at.id()).filter(node -> Nodes.isDefault(at.schema(), node)).isPresent();
-            if (!hashed().contains(at) && (!isDefault || shown.read(at.id()).isPresent()) && unanswered.stream().allMatch(one -> one.read(at.id()).isPresent() && !ChangedNodes.agree(one, shown, at))) {
+            boolean isDefault = changed.after()
+                    .read(at.id())
+                    .filter(node -> Nodes.isDefault(at.schema(), node))
+                    .isPresent();
+            if (!hashed().contains(at)
+                    && (!isDefault || shown.read(at.id()).isPresent())
+                    && unanswered.stream()
+                            .allMatch(one -> one.read(at.id()).isPresent() && !ChangedNodes.agree(one, shown, at))) {
                 isMissing.set(true);
             }
             return !isMissing.get();
@@ -132,8 +174,12 @@ displaced(written, present).forEach((place, cause) ->
 
     /** No password is stored. */
     Node storable(Node node) {
-        return node.kind() == Kind.VALUE && hashed().contains(PathResolver.logged(intended.model(), node.path())) ? new Node(node.path(), Kind.UNKNOWN, "", node.cause()) : node;
+        return node.kind() == Kind.VALUE && hashed().contains(PathResolver.logged(intended.model(), node.path()))
+                ? new Node(node.path(), Kind.UNKNOWN, "", node.cause())
+                : node;
     }
 
-    private HashedLeaves hashed() { return new HashedLeaves(backend.habits(), context.connection().drift()); }
+    private HashedLeaves hashed() {
+        return new HashedLeaves(backend.habits(), context.connection().drift());
+    }
 }

@@ -1,8 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.StaleNodes;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
@@ -14,6 +11,9 @@ import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.StaleNodes;
+import dev.trimtab.southbound.observe.DeviceReads;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

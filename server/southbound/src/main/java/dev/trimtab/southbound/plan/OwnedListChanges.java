@@ -1,12 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.observe.OwnedList;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.records.PriorPositions;
-import dev.trimtab.southbound.records.PriorValues;
-import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.ClaimState;
 import dev.trimtab.claims.Claims;
@@ -20,6 +13,13 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.OwnedList;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.PriorPositions;
+import dev.trimtab.southbound.records.PriorValues;
 import dev.trimtab.southbound.records.PriorValues.Cover;
 import dev.trimtab.southbound.records.PriorValues.Saved;
 import java.util.LinkedHashSet;
@@ -121,7 +121,8 @@ final class OwnedListChanges {
     private void noteUnremovable(OwnedList list, Predicate<NodeKey> isWanted) {
         NodeKey key = NodeKey.of(list.path());
         values.entrySet()
-                .removeIf(one -> one.getKey().list().equals(key) && PriorValues.isUnremovable(one.getKey(), one.getValue()));
+                .removeIf(one ->
+                        one.getKey().list().equals(key) && PriorValues.isUnremovable(one.getKey(), one.getValue()));
         list.unreadable().stream()
                 .map(NodeKey::of)
                 .filter(isWanted.negate())

@@ -1,14 +1,15 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.backend.BackendChange;
-import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.observe.DeviceReads;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.trimtab.model.Path;
-import dev.trimtab.core.target.TargetSnapshot;
+
 /**
  * A change for a backend. Making it has changed nothing.
  *
@@ -19,17 +20,38 @@ import dev.trimtab.core.target.TargetSnapshot;
  * @param reads what was read of the backend so far
  * @param services their saved values, to be stored before the change is sent; null for an exclusive backend
  */
-public record Plan(BackendChange change, Restoration restoration, List<Path> places, List<Path> removed, Map<Path, LeftBehind> leftBehind, List<Edit> corrected, DeviceReads reads, @Nullable PriorState services) {
-    public List<TargetSnapshot> from() { return restoration.route().from(); }
+public record Plan(
+        BackendChange change,
+        Restoration restoration,
+        List<Path> places,
+        List<Path> removed,
+        Map<Path, LeftBehind> leftBehind,
+        List<Edit> corrected,
+        DeviceReads reads,
+        @Nullable PriorState services) {
+    public List<TargetSnapshot> from() {
+        return restoration.route().from();
+    }
 
     /** What the backend is to have afterwards: the configuration, and what is restored. */
-    public TargetSnapshot to() { return restoration.route().to(); }
+    public TargetSnapshot to() {
+        return restoration.route().to();
+    }
 
-    public boolean isWhole() { return places.contains(Path.ROOT); }
+    public boolean isWhole() {
+        return places.contains(Path.ROOT);
+    }
 
-    public boolean writesOldValues() { return !restoration.restored().isEmpty() || (services != null && !services.restored().isEmpty()); }
+    public boolean writesOldValues() {
+        return !restoration.restored().isEmpty()
+                || (services != null && !services.restored().isEmpty());
+    }
 
-    public Plan with(BackendChange other) { return new Plan(other, restoration, places, removed, leftBehind, corrected, reads, services); }
+    public Plan with(BackendChange other) {
+        return new Plan(other, restoration, places, removed, leftBehind, corrected, reads, services);
+    }
 
-    public Plan correcting(List<Edit> drift) { return new Plan(change, restoration, places, removed, leftBehind, drift, reads, services); }
+    public Plan correcting(List<Edit> drift) {
+        return new Plan(change, restoration, places, removed, leftBehind, drift, reads, services);
+    }
 }

@@ -1,9 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.observe.Additions;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Difference;
-import dev.trimtab.southbound.diff.Nodes;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
@@ -24,6 +20,10 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.observe.Additions;
+import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.records.PriorValues.Cover;
 import dev.trimtab.southbound.records.PriorValues.Saved;
 import java.nio.charset.StandardCharsets;
@@ -42,12 +42,11 @@ final class PriorReader {
     private static final int READS_MAX = 20;
 
     private final List<TargetSnapshot> sent;
-    
 
-/** Whether the device may have the output of an earlier server. What equals our own output is then not saved. */
-private final boolean isFirst;
+    /** Whether the device may have the output of an earlier server. What equals our own output is then not saved. */
+    private final boolean isFirst;
 
-private final Claims claims;
+    private final Claims claims;
     private final TargetSnapshot intended;
     private final LoadedModel model;
     private final DeviceReads device;
@@ -60,7 +59,7 @@ private final Claims claims;
     /** @param values what is saved already; it is added to */
     PriorReader(Basis basis, TargetSnapshot intended, DeviceReads device, Map<NodeKey, Saved> values) {
         this.sent = basis.sent();
-this.isFirst = basis.isFirst();
+        this.isFirst = basis.isFirst();
         this.claims = basis.claims();
         this.intended = intended;
         this.model = intended.model();

@@ -1,10 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.records.PriorPositions;
-import dev.trimtab.southbound.records.PriorValues;
-import dev.trimtab.southbound.diff.UserOrder;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
@@ -25,6 +20,11 @@ import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.records.PriorPositions;
+import dev.trimtab.southbound.records.PriorValues;
 import dev.trimtab.southbound.records.PriorValues.Cover;
 import dev.trimtab.southbound.records.PriorValues.Saved;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 public final class PriorState {
     private final List<TargetSnapshot> sent;
     private final Claims claims;
-private final PriorPositions positions;
+    private final PriorPositions positions;
     private final TargetSnapshot intended;
     private final Map<NodeKey, Saved> values;
     private final Set<Path> unwanted = new LinkedHashSet<>();
@@ -55,7 +55,7 @@ private final PriorPositions positions;
         this.claims = basis.claims();
         this.intended = intended;
         this.positions = positions;
-this.values = new LinkedHashMap<>(basis.prior().read());
+        this.values = new LinkedHashMap<>(basis.prior().read());
         forget(Maps.filterEntries(
                 values, one -> one.getValue().cover() == Cover.NOTHING && !wasSentOver(one.getKey(), one.getValue())));
         var owned = new OwnedListChanges(basis, intended, values, positions);
@@ -64,17 +64,17 @@ this.values = new LinkedHashMap<>(basis.prior().read());
         new PriorReader(basis, intended, device, values).save(places);
         forget(Maps.filterEntries(values, one -> isOver(one.getKey(), one.getValue())));
         values.replaceAll((node, saved) -> saved.with(cover(node, saved)));
-        }
+    }
 
-public void store(PriorValues prior) throws BackendRefusedException, BackendUnavailableException {
-  positions.write();
-  prior.write(values);
-}
+    public void store(PriorValues prior) throws BackendRefusedException, BackendUnavailableException {
+        positions.write();
+        prior.write(values);
+    }
 
-/** The saved nodes that a change of a dry run would bring back. */
-public static List<Match> returning(PriorValues prior, TargetChange change, TargetSnapshot present) {
-  return prior.read().isEmpty() ? List.of() : new PriorState(present, change, prior).restored();
-}
+    /** The saved nodes that a change of a dry run would bring back. */
+    public static List<Match> returning(PriorValues prior, TargetChange change, TargetSnapshot present) {
+        return prior.read().isEmpty() ? List.of() : new PriorState(present, change, prior).restored();
+    }
 
     /** For a preview, which stores nothing. It has no claims: a node stays covered while the configuration has what covers it. */
     private PriorState(TargetSnapshot present, TargetChange change, PriorValues prior) {
@@ -87,7 +87,7 @@ public static List<Match> returning(PriorValues prior, TargetChange change, Targ
                                 !(edit instanceof Edit.Put put && put.json().contains(Mask.JSON)))
                         .toList());
         this.values = new LinkedHashMap<>(prior.read());
-this.positions = prior.positions();
+        this.positions = prior.positions();
         values.values().removeIf(saved -> saved.cover() == Cover.NOTHING);
         values.replaceAll((node, saved) -> {
             boolean staysOwned = PriorValues.isOfOwnedList(node, saved)

@@ -1,38 +1,38 @@
 package dev.trimtab.southbound.plan;
 
-import java.util.ArrayList;
-import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.claims.Claims;
-import java.util.stream.Collectors;
-import dev.trimtab.core.target.ConnectionSettings;
-import dev.trimtab.engine.tree.Edit;
-import java.util.function.Function;
-import java.util.HashSet;
-import dev.trimtab.engine.schema.Instance;
-import java.util.LinkedHashMap;
-import java.util.List;
-import dev.trimtab.southbound.records.LoggedChange;
-import java.util.Map;
-import com.google.common.collect.Maps;
-import dev.trimtab.claims.NodeKey;
-import dev.trimtab.southbound.diff.Nodes;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.trimtab.model.Path;
-import dev.trimtab.engine.schema.PathResolver;
-import java.util.function.Predicate;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.model.Revision;
-import java.util.Set;
-import java.util.function.Supplier;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Maps;
+import dev.trimtab.claims.Claims;
+import dev.trimtab.claims.NodeKey;
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /**
  * Goes through the changes that a device has yet to get, and finds what their imports and undos mean for it. An import, and its undo, move
@@ -55,7 +55,12 @@ public final class Replay {
     public record Saving(LoggedChange change, Optional<List<Node>> nodes) {}
 
     /** @param read gives the device's configuration at some places, or nothing. It is asked at most once */
-    public Replay(BackendContext context, Backend backend, Route route, List<LoggedChange> changes, Function<List<Path>, Optional<PresentTree>> read) {
+    public Replay(
+            BackendContext context,
+            Backend backend,
+            Route route,
+            List<LoggedChange> changes,
+            Function<List<Path>, Optional<PresentTree>> read) {
         this.context = context;
         this.backend = backend;
         this.route = route;
@@ -65,7 +70,8 @@ public final class Replay {
             from.addFirst(Nodes.empty(intended));
         }
         Map<Revision, Overwrites> unsaved = unsaved(changes);
-        List<Path> places = unsaved.values().stream().flatMap(one -> one.places().stream()).toList();
+        List<Path> places =
+                unsaved.values().stream().flatMap(one -> one.places().stream()).toList();
         Optional<PresentTree> present = places.isEmpty() ? Optional.empty() : read.apply(places);
         for (LoggedChange change : changes) {
             if (change.isImportAt(context.id())) {
@@ -78,11 +84,14 @@ public final class Replay {
 
     /** A change that is undone before it is sent overwrites nothing. One that may have arrived keeps what was saved before its first try. */
     private Map<Revision, Overwrites> unsaved(List<LoggedChange> changes) {
-        Set<Revision> undone = changes.stream().map(change -> change.lineage().undone()).collect(Collectors.toSet());
+        Set<Revision> undone =
+                changes.stream().map(change -> change.lineage().undone()).collect(Collectors.toSet());
         Map<Revision, Overwrites> unsaved = new LinkedHashMap<>();
         for (LoggedChange change : changes) {
             Revision revision = change.revision();
-            if (!context.connection().exclusive() && !change.isImportAt(context.id()) && !change.change().isOnlyRendered()
+            if (!context.connection().exclusive()
+                    && !change.isImportAt(context.id())
+                    && !change.change().isOnlyRendered()
                     && (context.sent().mayHave(revision) ? saved(revision).isEmpty() : !undone.contains(revision))) {
                 unsaved.put(revision, new Overwrites(nodes(change), intended, context, backend));
             }
@@ -90,10 +99,13 @@ public final class Replay {
         return unsaved;
     }
 
-    private ChangedNodes nodes(LoggedChange change) { return ChangedNodes.of(change, change.edits(), intended); }
+    private ChangedNodes nodes(LoggedChange change) {
+        return ChangedNodes.of(change, change.edits(), intended);
+    }
 
     private static boolean precedes(TargetSnapshot configuration, LoggedChange change) {
-        return configuration.revision().compareTo(change.revision()) < 0 && configuration.model().id().equals(change.change().model());
+        return configuration.revision().compareTo(change.revision()) < 0
+                && configuration.model().id().equals(change.change().model());
     }
 
     /** Where the device still has later changes, the undo of an import first restores the imported values. */
@@ -106,36 +118,66 @@ public final class Replay {
                 (!isUndo || isAsBefore(edit, change) ? settled : overtaken).add(edit);
             }
         }
-        if (!isUndo && !restores.isEmpty()) { cover(nodes(change)); }
+        if (!isUndo && !restores.isEmpty()) {
+            cover(nodes(change));
+        }
         from.replaceAll(one -> precedes(one, change) ? Nodes.written(one, settled) : one);
-        if (change.change().model().equals(intended.model().id())) { unwritten.addAll(settled); }
-        ChangedNodes.of(change, overtaken, intended).reversed().values().forEach(node -> restores.putIfAbsent(node.path(), node));
+        if (change.change().model().equals(intended.model().id())) {
+            unwritten.addAll(settled);
+        }
+        ChangedNodes.of(change, overtaken, intended)
+                .reversed()
+                .values()
+                .forEach(node -> restores.putIfAbsent(node.path(), node));
     }
 
     /** Across a migration nothing can be restored, so the nodes are released as they are. */
     private boolean isAsBefore(Edit edit, LoggedChange change) {
-        if (!change.change().model().equals(intended.model().id())) { return true; }
+        if (!change.change().model().equals(intended.model().id())) {
+            return true;
+        }
         Instance at = PathResolver.logged(intended.model(), edit.path());
         String json = edit.before();
         NormalizedNode before = json == null ? null : TreeEdits.decode(intended.model(), at, json);
         return restores.keySet().stream().noneMatch(node -> Nodes.overlap(node, edit.path()))
-            && from.stream().filter(one -> precedes(one, change)).allMatch(one -> UserOrder.isSame(before, one.read(at.id()).orElse(null)));
+                && from.stream()
+                        .filter(one -> precedes(one, change))
+                        .allMatch(one ->
+                                UserOrder.isSame(before, one.read(at.id()).orElse(null)));
     }
 
     /** That policy would adopt a restored value again at once. */
-    private boolean adoptsDrift() { return context.connection().drift().policy() == ConnectionSettings.Drift.Policy.ADOPT; }
+    private boolean adoptsDrift() {
+        return context.connection().drift().policy() == ConnectionSettings.Drift.Policy.ADOPT;
+    }
 
     private void write(LoggedChange change, @Nullable Overwrites unsaved, Optional<PresentTree> present) {
         boolean isUndo = change.lineage().isUndo();
-        Supplier<Overwrites> overwrites = Suppliers.memoize(() -> unsaved == null ? new Overwrites(nodes(change), intended, context, backend) : unsaved);
-        Map<Path, Node> covered = restores.isEmpty() ? Map.of() : cover(overwrites.get().changed());
-        List<TargetSnapshot> earlier = from.stream().filter(one -> precedes(one, change)).toList();
-        List<TargetSnapshot> unanswered = from.stream().filter(one -> !precedes(one, change) && one.model().equals(intended.model())).toList();
-        if (!context.sent().mayHave(change.revision()) || (unsaved != null && present.filter(tree -> unsaved.isMissing(tree, unanswered)).isPresent())) {
-            Optional<Map<Path, Node>> found = unsaved == null || unsaved.changed().places().isEmpty() ? Optional.of(new LinkedHashMap<>())
-                 : present.map(tree -> unsaved.in(tree, earlier, !route.isWhole() && !adoptsDrift()));
+        Supplier<Overwrites> overwrites = Suppliers.memoize(
+                () -> unsaved == null ? new Overwrites(nodes(change), intended, context, backend) : unsaved);
+        Map<Path, Node> covered =
+                restores.isEmpty() ? Map.of() : cover(overwrites.get().changed());
+        List<TargetSnapshot> earlier =
+                from.stream().filter(one -> precedes(one, change)).toList();
+        List<TargetSnapshot> unanswered = from.stream()
+                .filter(one -> !precedes(one, change) && one.model().equals(intended.model()))
+                .toList();
+        if (!context.sent().mayHave(change.revision())
+                || (unsaved != null
+                        && present.filter(tree -> unsaved.isMissing(tree, unanswered))
+                                .isPresent())) {
+            Optional<Map<Path, Node>> found =
+                    unsaved == null || unsaved.changed().places().isEmpty()
+                            ? Optional.of(new LinkedHashMap<>())
+                            : present.map(tree -> unsaved.in(tree, earlier, !route.isWhole() && !adoptsDrift()));
             found.ifPresent(nodes -> nodes.putAll(covered));
-            savings.put(change.revision(), new Saving(change, found.map(nodes -> nodes.values().stream().map(node -> overwrites.get().storable(node)).toList())));
+            savings.put(
+                    change.revision(),
+                    new Saving(
+                            change,
+                            found.map(nodes -> nodes.values().stream()
+                                    .map(node -> overwrites.get().storable(node))
+                                    .toList())));
         }
         if (isUndo) {
             undo(change, overwrites.get().changed());
@@ -144,7 +186,8 @@ public final class Replay {
 
     /** A later change wins over a restore. Returns the restores that it ends. */
     private Map<Path, Node> cover(ChangedNodes changed) {
-        Map<Path, Node> covered = new LinkedHashMap<>(Maps.filterValues(restores, node -> changed.contains(node.cause())));
+        Map<Path, Node> covered =
+                new LinkedHashMap<>(Maps.filterValues(restores, node -> changed.contains(node.cause())));
         restores.keySet().removeAll(covered.keySet());
         return covered;
     }
@@ -158,9 +201,14 @@ public final class Replay {
         Set<Path> open = new HashSet<>();
         changed.walk(at -> open.add(at.path()));
         Set<Revision> undone = new HashSet<>();
-        for (var log = context.log().before(intended.target(), undo.transaction()).iterator(); !open.isEmpty() && log.hasNext(); ) {
+        for (var log = context.log()
+                        .before(intended.target(), undo.transaction())
+                        .iterator();
+                !open.isEmpty() && log.hasNext(); ) {
             LoggedChange earlier = log.next();
-            if (undone.contains(earlier.revision())) { continue; }
+            if (undone.contains(earlier.revision())) {
+                continue;
+            }
             if (!earlier.lineage().undone().equals(Revision.NONE)) {
                 undone.add(earlier.lineage().undone());
                 continue;
@@ -168,11 +216,16 @@ public final class Replay {
             ChangedNodes then = nodes(earlier);
             Set<Path> found = new HashSet<>();
             then.walk(at -> {
-                if (ChangedNodes.agree(then.before(), changed.after(), at) && open.remove(at.path())) { found.add(at.path()); }
+                if (ChangedNodes.agree(then.before(), changed.after(), at) && open.remove(at.path())) {
+                    found.add(at.path());
+                }
                 return true;
             });
             if (!found.isEmpty()) {
-                restore(earlier.isImportAt(context.id()) ? Optional.of(then.values()) : saved(earlier.revision()), changed, found::contains);
+                restore(
+                        earlier.isImportAt(context.id()) ? Optional.of(then.values()) : saved(earlier.revision()),
+                        changed,
+                        found::contains);
             }
         }
     }
@@ -183,15 +236,22 @@ public final class Replay {
     }
 
     private void restore(Optional<List<Node>> saved, ChangedNodes changed, Predicate<Path> isUndone) {
-        saved.ifPresentOrElse(nodes -> nodes.stream().filter(node -> isUndone.test(node.cause())).forEach(node -> restores.put(node.path(), node)),
-            () -> changed.walk(at -> {
-                if (isUndone.test(at.path())) { leaveAlone(at.path()); }
-                return false;
-            }));
+        saved.ifPresentOrElse(
+                nodes -> nodes.stream()
+                        .filter(node -> isUndone.test(node.cause()))
+                        .forEach(node -> restores.put(node.path(), node)),
+                () -> changed.walk(at -> {
+                    if (isUndone.test(at.path())) {
+                        leaveAlone(at.path());
+                    }
+                    return false;
+                }));
     }
 
     /** Keeps a node from being deleted, since it is unknown what the device had there. */
-    public void leaveAlone(Path node) { restores.putIfAbsent(node, new Node(node, Kind.UNKNOWN)); }
+    public void leaveAlone(Path node) {
+        restores.putIfAbsent(node, new Node(node, Kind.UNKNOWN));
+    }
 
     /**
      * The route that follows from the changes.
@@ -200,10 +260,19 @@ public final class Replay {
      * @param writesOldValues false if the device has refused them
      */
     public Restoration result(Claims claims, boolean isWhole, boolean writesOldValues) {
-        List<Node> wanted = restores.values().stream().filter(node -> claims.winner(NodeKey.of(node.path())) == null)
-            .map(node -> writesOldValues || node.kind() != Kind.VALUE ? node : new Node(node.path(), Kind.UNKNOWN)).toList();
-        boolean isMoved = !wanted.isEmpty() || !unwritten.isEmpty() || from.stream().anyMatch(one -> !one.model().equals(intended.model()));
-        return isMoved ? Restoration.of(new Route(from, intended, route.touched(), isWhole), wanted, unwritten, List.copyOf(savings.values()))
-            : Restoration.none(route, List.copyOf(savings.values()));
+        List<Node> wanted = restores.values().stream()
+                .filter(node -> claims.winner(NodeKey.of(node.path())) == null)
+                .map(node -> writesOldValues || node.kind() != Kind.VALUE ? node : new Node(node.path(), Kind.UNKNOWN))
+                .toList();
+        boolean isMoved = !wanted.isEmpty()
+                || !unwritten.isEmpty()
+                || from.stream().anyMatch(one -> !one.model().equals(intended.model()));
+        return isMoved
+                ? Restoration.of(
+                        new Route(from, intended, route.touched(), isWhole),
+                        wanted,
+                        unwritten,
+                        List.copyOf(savings.values()))
+                : Restoration.none(route, List.copyOf(savings.values()));
     }
 }

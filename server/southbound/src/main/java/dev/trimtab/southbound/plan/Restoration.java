@@ -1,25 +1,25 @@
 package dev.trimtab.southbound.plan;
 
-import java.util.stream.Collectors;
-import dev.trimtab.southbound.diff.UserOrder;
-import java.util.ArrayList;
-import java.util.Comparator;
-import dev.trimtab.engine.tree.Edit;
-import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
-import dev.trimtab.engine.schema.Instance;
-import java.util.List;
-import dev.trimtab.engine.schema.LoadedModel;
-import java.util.Map;
-import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
-import dev.trimtab.engine.schema.Match;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.model.Path;
-import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
 /**
  * A route with what its imports and undos restore and release.
@@ -30,32 +30,60 @@ import dev.trimtab.southbound.records.Overwritten.Node;
  * @param drifted the configured nodes at which the device is left with its own value
  * @param savings to be stored before the change is sent
  */
-public record Restoration(Route route, List<Node> restored, List<Edit> released, List<Path> unrestored, List<Path> drifted, List<Replay.Saving> savings, boolean hasImport) {
+public record Restoration(
+        Route route,
+        List<Node> restored,
+        List<Edit> released,
+        List<Path> unrestored,
+        List<Path> drifted,
+        List<Replay.Saving> savings,
+        boolean hasImport) {
     /** A route without imports and undos. */
-public static Restoration none(Route route, List<Replay.Saving> savings) { return new Restoration(route, List.of(), List.of(), List.of(), List.of(), savings, false); }
+    public static Restoration none(Route route, List<Replay.Saving> savings) {
+        return new Restoration(route, List.of(), List.of(), List.of(), List.of(), savings, false);
+    }
 
     static Restoration of(Route route, List<Node> nodes, List<Edit> unwritten, List<Replay.Saving> savings) {
         TargetSnapshot intended = route.to();
-        List<Node> restored = nodes.stream().filter(node -> node.kind() != Kind.UNKNOWN).sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER)).toList();
-        TargetSnapshot to = Nodes.changed(intended, draft -> restored.forEach(node -> write(node, draft, intended.model())));
+        List<Node> restored = nodes.stream()
+                .filter(node -> node.kind() != Kind.UNKNOWN)
+                .sorted(Comparator.comparing(node -> node.kind() == Kind.ORDER))
+                .toList();
+        TargetSnapshot to =
+                Nodes.changed(intended, draft -> restored.forEach(node -> write(node, draft, intended.model())));
         List<Path> unrestored = new ArrayList<>();
         List<Path> drifted = new ArrayList<>();
         List<Edit> released = new ArrayList<>(unwritten);
         for (Node node : nodes) {
             Instance at = PathResolver.logged(intended.model(), node.path());
             if (intended.read(at.id()).isPresent()) {
-                if (!ChangedNodes.agree(intended, to, at)) { drifted.add(node.path()); }
+                if (!ChangedNodes.agree(intended, to, at)) {
+                    drifted.add(node.path());
+                }
             } else {
                 released.add(new Edit.Delete(node.path(), ""));
-                if (node.kind() == Kind.UNKNOWN) { unrestored.add(node.path()); }
+                if (node.kind() == Kind.UNKNOWN) {
+                    unrestored.add(node.path());
+                }
             }
         }
-        List<Edit> spared = unrestored.stream().<Edit>map(path -> new Edit.Delete(path, "")).toList();
-        List<TargetSnapshot> from = route.from().stream().map(one -> edited(one, spared, intended)).toList();
-        return new Restoration(route.isWhole() ? new Route(from, to, route.touched(), true) : Route.between(from, to), restored, released, unrestored, drifted, savings, !unwritten.isEmpty());
+        List<Edit> spared =
+                unrestored.stream().<Edit>map(path -> new Edit.Delete(path, "")).toList();
+        List<TargetSnapshot> from =
+                route.from().stream().map(one -> edited(one, spared, intended)).toList();
+        return new Restoration(
+                route.isWhole() ? new Route(from, to, route.touched(), true) : Route.between(from, to),
+                restored,
+                released,
+                unrestored,
+                drifted,
+                savings,
+                !unwritten.isEmpty());
     }
 
-    public TargetSnapshot withoutReleased(TargetSnapshot sent) { return edited(sent, released, route.to()); }
+    public TargetSnapshot withoutReleased(TargetSnapshot sent) {
+        return edited(sent, released, route.to());
+    }
 
     private static TargetSnapshot edited(TargetSnapshot sent, List<Edit> edits, TargetSnapshot intended) {
         return sent.model().equals(intended.model()) ? Nodes.written(sent, edits) : sent;
@@ -72,11 +100,20 @@ public static Restoration none(Route route, List<Replay.Saving> savings) { retur
         }
     }
 
-private static void reorder(Instance list, List<String> order, TreeDraft draft, LoadedModel model) {
- List<Match> entries = UserOrder.arranged(PathResolver.expand(model, list.path(), draft), order);
- var sorted = ImmutableNodes.newUserMapBuilder().withNodeIdentifier(list.schema().id());
- entries.forEach(entry -> sorted.withChild((MapEntryNode) entry.node()));
- if (!entries.isEmpty()) { TreeEdits.put(draft, model, list, sorted.build()); } }
+    private static void reorder(Instance list, List<String> order, TreeDraft draft, LoadedModel model) {
+        List<Match> entries = UserOrder.arranged(PathResolver.expand(model, list.path(), draft), order);
+        var sorted = ImmutableNodes.newUserMapBuilder()
+                .withNodeIdentifier(list.schema().id());
+        entries.forEach(entry -> sorted.withChild((MapEntryNode) entry.node()));
+        if (!entries.isEmpty()) {
+            TreeEdits.put(draft, model, list, sorted.build());
+        }
+    }
 
-Map<Path, List<String>> orders() { return restored.stream().filter(node -> node.kind() == Kind.ORDER).collect(Collectors.toMap(Node::path, node -> node.text().lines().toList())); }
+    Map<Path, List<String>> orders() {
+        return restored.stream()
+                .filter(node -> node.kind() == Kind.ORDER)
+                .collect(
+                        Collectors.toMap(Node::path, node -> node.text().lines().toList()));
+    }
 }

@@ -1,16 +1,17 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.records.BackendContext;
-import dev.trimtab.southbound.diff.Difference;
-import java.util.List;
-import java.util.Map;
-import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.StaleNodes;
-import java.util.stream.Stream;
-import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.southbound.records.BackendContext;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /**
  * The two ends of a change.
  *
@@ -24,28 +25,53 @@ public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> tou
         TargetSnapshot applied = goal.known().applied();
         TargetSnapshot to = goal.to();
         if (applied != null && goal.followsSteps()) {
-            List<Path> touched = goal.steps().stream().filter(step -> step.revision().compareTo(applied.revision()) > 0).flatMap(step -> step.touched().stream()).toList();
+            List<Path> touched = goal.steps().stream()
+                    .filter(step -> step.revision().compareTo(applied.revision()) > 0)
+                    .flatMap(step -> step.touched().stream())
+                    .toList();
             return new Route(List.of(applied), to, touched, false);
         }
-        boolean hasBase = applied != null || (trustsConfirmed && context.sent().confirmed().isPresent());
-        List<TargetSnapshot> from = distinct(applied == null ? context.sent().snapshots() : List.of(applied), context.lateSets().due(goal.now()));
+        boolean hasBase = applied != null
+                || (trustsConfirmed && context.sent().confirmed().isPresent());
+        List<TargetSnapshot> from = distinct(
+                applied == null ? context.sent().snapshots() : List.of(applied),
+                context.lateSets().due(goal.now()));
         return goal.waiting().whole() || !hasBase || !haveModel(from, to) ? whole(to, context) : between(from, to);
     }
 
-    public static Route whole(TargetSnapshot to, BackendContext context) { return new Route(allSent(context), to, List.of(Path.ROOT), true); }
+    public static Route whole(TargetSnapshot to, BackendContext context) {
+        return new Route(allSent(context), to, List.of(Path.ROOT), true);
+    }
 
     public static Route between(List<TargetSnapshot> from, TargetSnapshot to) {
-        return haveModel(from, to) ? new Route(from, to, from.stream().flatMap(one -> Difference.paths(one, to).stream()).toList(), false) : new Route(from, to, List.of(Path.ROOT), true);
+        return haveModel(from, to)
+                ? new Route(
+                        from,
+                        to,
+                        from.stream()
+                                .flatMap(one -> Difference.paths(one, to).stream())
+                                .toList(),
+                        false)
+                : new Route(from, to, List.of(Path.ROOT), true);
     }
 
     /** The outermost nodes that only its start has. */
-public List<Path> removed() {
-  return from.stream().flatMap(one -> StaleNodes.of(one, to, Path.ROOT).stream()).map(node -> node.instance().path()).filter(path -> Nodes.at(to, path).isEmpty()).distinct().toList();
-}
+    public List<Path> removed() {
+        return from.stream()
+                .flatMap(one -> StaleNodes.of(one, to, Path.ROOT).stream())
+                .map(node -> node.instance().path())
+                .filter(path -> Nodes.at(to, path).isEmpty())
+                .distinct()
+                .toList();
+    }
 
-static List<TargetSnapshot> allSent(BackendContext context) { return distinct(context.sent().snapshots(), context.lateSets().remembered()); }
+    static List<TargetSnapshot> allSent(BackendContext context) {
+        return distinct(context.sent().snapshots(), context.lateSets().remembered());
+    }
 
-    private static boolean haveModel(List<TargetSnapshot> from, TargetSnapshot to) { return from.stream().allMatch(one -> one.model().equals(to.model())); }
+    private static boolean haveModel(List<TargetSnapshot> from, TargetSnapshot to) {
+        return from.stream().allMatch(one -> one.model().equals(to.model()));
+    }
 
     private static List<TargetSnapshot> distinct(List<TargetSnapshot> some, List<TargetSnapshot> more) {
         Map<Revision, TargetSnapshot> all = new TreeMap<>();

@@ -1,13 +1,9 @@
 package dev.trimtab.southbound.plan;
 
-import com.google.common.collect.Sets;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.records.PriorPositions;
-import dev.trimtab.southbound.diff.UserOrder;
 import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Sets;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Match;
@@ -15,6 +11,10 @@ import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.records.PriorPositions;
 import dev.trimtab.southbound.records.PriorPositions.Position;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,9 +37,11 @@ record ServiceLists(
         ListMultimap<Path, Match> restored) {
 
     /** The lists that get entries or their order back, and so are sent as a whole. */
-Set<Path> rebuilt() { return Sets.union(restored.keySet(), basis.options().orders().keySet()); }
+    Set<Path> rebuilt() {
+        return Sets.union(restored.keySet(), basis.options().orders().keySet());
+    }
 
-/** Whether entries return to a list, whose order then has to be read. */
+    /** Whether entries return to a list, whose order then has to be read. */
     boolean hasReturning(Path list, List<Match> ours) {
         return restored.containsKey(list)
                 || ours.stream()
@@ -83,8 +85,10 @@ Set<Path> rebuilt() { return Sets.union(restored.keySet(), basis.options().order
         all.putAll(own);
         Predicate<NodeKey> isLost = key -> !present.has(key.path())
                 && basis.confirmed().filter(one -> Nodes.has(one, key)).isPresent();
-        List<Match> order = merged.with(own.keySet(), returning, isLost).stream().map(key -> requireNonNull(all.get(key))).toList();
-return UserOrder.arranged(order, basis.options().orders().getOrDefault(list, List.of()));
+        List<Match> order = merged.with(own.keySet(), returning, isLost).stream()
+                .map(key -> requireNonNull(all.get(key)))
+                .toList();
+        return UserOrder.arranged(order, basis.options().orders().getOrDefault(list, List.of()));
     }
 
     private static Map<NodeKey, Match> byKey(List<Match> entries) {
@@ -99,8 +103,8 @@ return UserOrder.arranged(order, basis.options().orders().getOrDefault(list, Lis
                 .filter(path -> !path.isRoot()
                         && Nodes.isKnown(intended.model(), path)
                         && UserOrder.isEntry(PathResolver.logged(intended.model(), path))
-                        
-                        && basis.wasClaimed(NodeKey.of(path)) && !isOwned(path)
+                        && basis.wasClaimed(NodeKey.of(path))
+                        && !isOwned(path)
                         && !restored.containsKey(Nodes.list(path)))
                 .collect(Collectors.groupingBy(Nodes::list, Collectors.mapping(NodeKey::of, Collectors.toSet())));
         for (Map.Entry<Path, Set<NodeKey>> leaving : lists.entrySet()) {
@@ -112,10 +116,10 @@ return UserOrder.arranged(order, basis.options().orders().getOrDefault(list, Lis
                             entry -> !leaving.getValue().contains(entry) && !Nodes.has(intended, entry),
                             leaving.getValue()::contains));
         }
-        
     }
 
-    private boolean isClaimed(Path entry) { return  basis.claims().winner(NodeKey.of(entry)) != null;
+    private boolean isClaimed(Path entry) {
+        return basis.claims().winner(NodeKey.of(entry)) != null;
     }
 
     private boolean isOwned(Path entry) {

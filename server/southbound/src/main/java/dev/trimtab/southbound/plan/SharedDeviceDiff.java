@@ -1,16 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.observe.Additions;
-import dev.trimtab.southbound.diff.ChangedPaths;
-import dev.trimtab.southbound.records.DeviceMemory;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.observe.HashedLeaves;
-import dev.trimtab.southbound.observe.KeptNodes;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.records.PriorPositions;
-import dev.trimtab.southbound.diff.Updates;
-import dev.trimtab.southbound.diff.UserOrder;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.Iterables;
@@ -26,6 +15,17 @@ import dev.trimtab.southbound.backend.BackendChange.Update;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.LeftBehind;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.Updates;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.Additions;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.HashedLeaves;
+import dev.trimtab.southbound.observe.KeptNodes;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.DeviceMemory;
+import dev.trimtab.southbound.records.PriorPositions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -58,7 +58,7 @@ public final class SharedDeviceDiff {
     private final boolean hasFrom;
 
     private final PriorState prior;
-private final OwnDeletes deletes;
+    private final OwnDeletes deletes;
     private final List<Match> restored;
     private final Set<Path> unwanted = new LinkedHashSet<>();
 
@@ -90,11 +90,16 @@ private final OwnDeletes deletes;
         this.device = device;
         this.places = places;
         boolean writesOldValues = basis.options().writesOldValues();
-PriorPositions positions = basis.prior().positions();
+        PriorPositions positions = basis.prior().positions();
         this.prior = new PriorState(basis, intended, places, device, positions);
-        this.serviceLists = new ServiceLists(basis, intended, device, positions, writesOldValues ? prior.restoredEntries() : ImmutableListMultimap.of());
+        this.serviceLists = new ServiceLists(
+                basis,
+                intended,
+                device,
+                positions,
+                writesOldValues ? prior.restoredEntries() : ImmutableListMultimap.of());
         this.restored = writesOldValues ? prior.restored() : List.of();
-unwanted.addAll(basis.options().unwanted());
+        unwanted.addAll(basis.options().unwanted());
         var leafLists = new SharedLeafLists(device, from, prior.released(), basis, positions);
         this.from = from;
         this.intended = leafLists.addTo(intended, places);
@@ -198,8 +203,7 @@ unwanted.addAll(basis.options().unwanted());
         return memory.within(password.parent()).stream()
                 .filter(fact -> fact.kind() == DeviceMemory.Kind.ADDED)
                 .map(DeviceMemory.Fact::path)
-                .filter(path -> path.parent().equals(password.parent())
-                        && HashedLeaves.namesHash(path))
+                .filter(path -> path.parent().equals(password.parent()) && HashedLeaves.namesHash(path))
                 .toList();
     }
 
@@ -256,9 +260,11 @@ unwanted.addAll(basis.options().unwanted());
         return Stream.concat(from.stream(), Stream.of(intended)).toList();
     }
 
-    public PriorState prior() { return prior; }
+    public PriorState prior() {
+        return prior;
+    }
 
-/** The nodes at which the change writes or deletes. */
+    /** The nodes at which the change writes or deletes. */
     public List<Path> places() {
         return places;
     }

@@ -1,12 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.diff.Nodes;
-import dev.trimtab.southbound.diff.Notation;
-import dev.trimtab.southbound.observe.PresentTree;
-import dev.trimtab.southbound.records.PriorPositions;
-import dev.trimtab.southbound.diff.UserOrder;
 import static dev.trimtab.southbound.diff.LeafListValues.isShared;
 import static dev.trimtab.southbound.diff.LeafListValues.sent;
 import static dev.trimtab.southbound.diff.LeafListValues.text;
@@ -24,11 +17,18 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LeafLists;
+import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.Notation;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.PriorPositions;
 import dev.trimtab.southbound.records.PriorPositions.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -207,7 +207,7 @@ public final class SharedLeafLists {
         return inPlace.contains(list);
     }
 
-/** The values by others in a leaf-list that we delete. Empty if the device does not return them. */
+    /** The values by others in a leaf-list that we delete. Empty if the device does not return them. */
     Optional<NormalizedNode> rest(Instance list, LoadedModel model) throws BackendUnavailableException {
         try {
             Optional<NormalizedNode> theirs =

@@ -1,41 +1,41 @@
 package dev.trimtab.southbound.reconcile;
 
-import dev.trimtab.southbound.state.Cause;
+import dev.trimtab.connections.Backoff;
+import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.runtime.Pacer;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.apply.TimedCommit;
 import dev.trimtab.southbound.backend.Backend;
-import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.plan.Backlog;
-import dev.trimtab.connections.Backoff;
-import java.util.Comparator;
-import java.util.function.Consumer;
 import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.driver.Driver;
 import dev.trimtab.southbound.driver.Drivers;
-import java.time.Duration;
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
-import dev.trimtab.southbound.plan.Goal;
-import dev.trimtab.southbound.hold.Hold;
-import java.time.Instant;
-import dev.trimtab.southbound.plan.Known;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.southbound.observe.Observed;
-import java.util.Optional;
 import dev.trimtab.southbound.driver.Outcome;
-import dev.trimtab.core.runtime.Pacer;
+import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.Observed.Unknown;
+import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Known;
 import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.Restoration;
+import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.Results;
-import dev.trimtab.model.Revision;
+import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.feed.TargetView;
-import dev.trimtab.southbound.apply.TimedCommit;
-import dev.trimtab.southbound.observe.Observed.Unknown;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Drives one backend to the intended configuration.
@@ -49,9 +49,12 @@ public final class Reconciler {
     private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
     private static final Duration REFUSED_RETRY = Duration.ofSeconds(60);
     private static final Duration CONFIRMATION_POLL = Duration.ofMillis(200);
-    private static final Unknown UNANSWERED = new Unknown(Cause.UNCOMPARED, "a Set got no answer, and the backend has not been compared since");
-    private static final Unknown RECONNECTED = new Unknown(Cause.UNCOMPARED, "the backend has not been compared since it was connected");
-    private static final Unknown NOTHING_SENT = new Unknown(Cause.UNCOMPARED, "there was nothing to send, and the backend has not been compared yet");
+    private static final Unknown UNANSWERED =
+            new Unknown(Cause.UNCOMPARED, "a Set got no answer, and the backend has not been compared since");
+    private static final Unknown RECONNECTED =
+            new Unknown(Cause.UNCOMPARED, "the backend has not been compared since it was connected");
+    private static final Unknown NOTHING_SENT =
+            new Unknown(Cause.UNCOMPARED, "there was nothing to send, and the backend has not been compared yet");
 
     private final BackendContext context;
     private final Backend backend;
@@ -75,7 +78,13 @@ public final class Reconciler {
     private boolean isNewSession;
     private int failures;
 
-    public Reconciler(Drivers.Parts parts, Drivers drivers, DriftWatch drift, Hold hold, Pacer.Turn turn, Consumer<Outcome.Confirmed> onConfirmed) {
+    public Reconciler(
+            Drivers.Parts parts,
+            Drivers drivers,
+            DriftWatch drift,
+            Hold hold,
+            Pacer.Turn turn,
+            Consumer<Outcome.Confirmed> onConfirmed) {
         this.context = parts.context();
         this.backend = parts.backend();
         this.backlog = parts.backlog();
@@ -90,7 +99,9 @@ public final class Reconciler {
     public void run() {
         try {
             long wait = 0;
-            while (backlog.await(wait)) { wait = patientRound(); }
+            while (backlog.await(wait)) {
+                wait = patientRound();
+            }
         } catch (InterruptedException e) {
             log.atDebug().addKeyValue("target", context.id()).log("reconciler is told to stop");
         }
@@ -103,11 +114,15 @@ public final class Reconciler {
         } catch (BackendUnavailableException e) {
             return unavailable(e);
         } catch (FailureException e) {
-            if (!(e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.OutcomeUnknown)) { throw e; }
+            if (!(e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.OutcomeUnknown)) {
+                throw e;
+            }
             report.problem(Results.NO_STORE);
             return RETRIES.after(++failures).toMillis();
         } finally {
-            if (session != 0 || !backend.problem().isEmpty()) { turn.end(); }
+            if (session != 0 || !backend.problem().isEmpty()) {
+                turn.end();
+            }
         }
     }
 
@@ -119,28 +134,40 @@ public final class Reconciler {
         }
         TargetSnapshot intended = view.get().snapshot();
         report.intended(intended.revision());
-        if (!followSession()) { return 0; }
+        if (!followSession()) {
+            return 0;
+        }
         Driver driver = drivers.get();
-        if (!driver.isKnownByAddress()) { hold.trustAddress(); }
-if (hold.isOn()) { isNewSession = true;
-drift.ask(); // the comparison decides whether the hold ends
-return 0; }
+        if (!driver.isKnownByAddress()) {
+            hold.trustAddress();
+        }
+        if (hold.isOn()) {
+            isNewSession = true;
+            drift.ask(); // the comparison decides whether the hold ends
+            return 0;
+        }
         if (isNewSession) {
             beginSession(driver);
             return round(); // that took time
         }
         Instant now = context.clock().instant();
         long wait = reconcile(driver, intended, now);
-        long untilDue = Stream.concat(context.lateSets().nextDue(now).stream(), driver.nextDue(now).stream()).min(Comparator.naturalOrder())
-            .map(due -> Math.max(0, Duration.between(now, due).toMillis()) + 1).orElse(0L);
+        long untilDue = Stream.concat(context.lateSets().nextDue(now).stream(), driver.nextDue(now).stream())
+                .min(Comparator.naturalOrder())
+                .map(due -> Math.max(0, Duration.between(now, due).toMillis()) + 1)
+                .orElse(0L);
         return wait == 0 || untilDue == 0 ? Math.max(wait, untilDue) : Math.min(wait, untilDue);
     }
 
     /** False while there is none. */
     private boolean followSession() throws InterruptedException {
         long present = backend.session();
-        if (present != 0 && present == session) { return true; }
-        if (backend.hasSessionRollback()) { TimedCommit.noteLostSession(context); }
+        if (present != 0 && present == session) {
+            return true;
+        }
+        if (backend.hasSessionRollback()) {
+            TimedCommit.noteLostSession(context);
+        }
         session = present;
         isNewSession = true;
         if (present == 0) {
@@ -155,23 +182,38 @@ return 0; }
 
     private void beginSession(Driver driver) throws InterruptedException {
         turn.await(context.hasChangesWaiting());
-        if (driver.begin().orElse(null) instanceof Observed.Compared found && found.isConclusive() && found.correctable(false).isEmpty()) {
+        if (driver.begin().orElse(null) instanceof Observed.Compared found
+                && found.isConclusive()
+                && found.correctable(false).isEmpty()) {
             known = known.found(context.sent().confirmed().orElse(null));
             doubt = report.differs() || !found.returned().isEmpty() ? Unknown.UNCOMPARED : null;
         } else {
             known = known.found(null);
-            doubt = context.correctsDrift() && context.records().deletions().paths().isEmpty() ? doubt : RECONNECTED;
+            doubt = context.correctsDrift()
+                            && context.records().deletions().paths().isEmpty()
+                    ? doubt
+                    : RECONNECTED;
         }
         isNewSession = false;
     }
 
-    private long reconcile(Driver driver, TargetSnapshot intended, Instant now) throws BackendUnavailableException, InterruptedException {
+    private long reconcile(Driver driver, TargetSnapshot intended, Instant now)
+            throws BackendUnavailableException, InterruptedException {
         Optional<Outcome> resumed = driver.resume();
-        if (resumed.isPresent()) { return after(resumed.get()); }
+        if (resumed.isPresent()) {
+            return after(resumed.get());
+        }
         Backlog.Waiting waiting = backlog.waiting();
         TargetSnapshot from = known.applied();
-        if (from == null || known.isBehindBacklog() || waiting.whole() || waiting.incomplete() || !from.model().equals(intended.model()) || !context.lateSets().due(now).isEmpty()) {
-            return deliver(driver, new Goal(from == null ? context.sent().next(intended) : intended, waiting, false, known, now));
+        if (from == null
+                || known.isBehindBacklog()
+                || waiting.whole()
+                || waiting.incomplete()
+                || !from.model().equals(intended.model())
+                || !context.lateSets().due(now).isEmpty()) {
+            return deliver(
+                    driver,
+                    new Goal(from == null ? context.sent().next(intended) : intended, waiting, false, known, now));
         }
         // Only up to the backlog: the trees may be ahead of it, and the paths of those changes are not known yet.
         TargetSnapshot newest = waiting.newest();
@@ -189,7 +231,9 @@ return 0; }
         try {
             goal = driver.next(whole);
             Optional<Outcome.Waiting> obstacle = driver.obstacle(goal);
-            if (obstacle.isPresent()) { return after(obstacle.get()); }
+            if (obstacle.isPresent()) {
+                return after(obstacle.get());
+            }
             plan = driver.plan(goal);
             return after(driver.apply(goal, plan));
         } catch (BackendRefusedException e) {
@@ -204,7 +248,9 @@ return 0; }
         return switch (outcome) {
             case Outcome.Confirmed confirmed -> confirmed(confirmed);
             case Outcome.Waiting(String reason) -> {
-                if (!reason.isEmpty()) { report.problem(reason); }
+                if (!reason.isEmpty()) {
+                    report.problem(reason);
+                }
                 yield CONFIRMATION_POLL.toMillis();
             }
             case Outcome.RolledBack() -> {
@@ -250,7 +296,9 @@ return 0; }
     private void verify(Restoration restoration) {
         Unknown cause = doubt == null && !restoration.drifted().isEmpty() ? Unknown.UNCOMPARED : doubt;
         doubt = null;
-        if (cause != null) { report.unverified(cause.cause(), cause.reason()); }
+        if (cause != null) {
+            report.unverified(cause.cause(), cause.reason());
+        }
         if (restoration.hasImport() || !restoration.drifted().isEmpty()) {
             drift.look();
         } else if (cause != null) {
@@ -265,7 +313,11 @@ return 0; }
         if (doubt != null) {
             drift.check(); // a device that has lost its configuration may refuse a difference for that reason
         }
-        log.atWarn().addKeyValue("target", context.id()).addKeyValue("transaction", goal.to().transaction()).addKeyValue("reason", reason(refusal)).log("refused by the backend");
+        log.atWarn()
+                .addKeyValue("target", context.id())
+                .addKeyValue("transaction", goal.to().transaction())
+                .addKeyValue("reason", reason(refusal))
+                .log("refused by the backend");
         return REFUSED_RETRY.toMillis();
     }
 
@@ -278,7 +330,10 @@ return 0; }
                 report.unfinished(reason(failure));
             } else {
                 report.unreachable(reason(failure));
-                log.atWarn().addKeyValue("target", context.id()).addKeyValue("reason", reason(failure)).log("backend did not answer");
+                log.atWarn()
+                        .addKeyValue("target", context.id())
+                        .addKeyValue("reason", reason(failure))
+                        .log("backend did not answer");
             }
         } catch (BackendUnavailableException deposed) { // the backend is not at fault
             report.problem(reason(deposed));
@@ -286,5 +341,7 @@ return 0; }
         return RETRIES.after(++failures).toMillis();
     }
 
-    private static String reason(Exception exception) { return String.valueOf(exception.getMessage()); }
+    private static String reason(Exception exception) {
+        return String.valueOf(exception.getMessage());
+    }
 }

@@ -33,17 +33,20 @@ public record BackendContext(
         Results results,
         StateReport report,
         Accounting accounting,
-        
+
         RevisionMarks marks,
         ChangeLog log,
         InstantSource clock,
         ApplyObserver observer,
         Function<TargetSnapshot, Claims> claims,
-        BackendRecords records, Overwritten overwritten,
+        BackendRecords records,
+        Overwritten overwritten,
         BiPredicate<TargetId, Path> environment) {
-    public DeviceMemory memory() { return records.memory(); }
+    public DeviceMemory memory() {
+        return records.memory();
+    }
 
-/** Whether a difference is at a leaf that may have any value at the backend. */
+    /** Whether a difference is at a leaf that may have any value at the backend. */
     public boolean isEnvironment(Edit difference) {
         return difference instanceof Edit.Put
                 && difference.before() != null

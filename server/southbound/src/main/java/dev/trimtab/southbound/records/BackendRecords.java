@@ -2,10 +2,11 @@ package dev.trimtab.southbound.records;
 
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
-import java.util.List;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.model.TargetId;
+import java.util.List;
+
 /** The stored records of one backend. Those of a removed target go together, but for {@link Overwritten}, which lasts as long as the history. */
 public record BackendRecords(DeviceMemory memory, PriorValues prior, Deletions deletions) {
     public static final String HOLDS = "holds/";
@@ -24,7 +25,10 @@ public record BackendRecords(DeviceMemory memory, PriorValues prior, Deletions d
 
     public static void remove(RecordStore store, TargetId target) {
         for (String prefix : List.of(HOLDS, LOCATIONS, SET_ASIDE, FACTS, PRIOR, POSITIONS, DELETIONS)) {
-            new Table<>(store, prefix + target, Codec.BYTES).removeIf(row -> row.id().isEmpty() || row.id().startsWith("#") || row.id().startsWith("/"));
+            new Table<>(store, prefix + target, Codec.BYTES)
+                    .removeIf(row -> row.id().isEmpty()
+                            || row.id().startsWith("#")
+                            || row.id().startsWith("/"));
         }
     }
 }

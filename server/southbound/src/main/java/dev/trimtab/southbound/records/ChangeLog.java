@@ -1,26 +1,27 @@
 package dev.trimtab.southbound.records;
 
 import static java.util.Objects.requireNonNull;
-import java.util.ArrayList;
+
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import com.google.common.collect.Streams;
+import com.google.common.util.concurrent.UncheckedExecutionException;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.ConfigStore;
-import java.time.Duration;
 import dev.trimtab.core.log.history.EarlierTargets;
+import dev.trimtab.core.log.history.ReverseHistory;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.core.log.history.TransactionCodec;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.trimtab.core.log.history.ReverseHistory;
-import dev.trimtab.model.Revision;
 import java.util.stream.Stream;
-import com.google.common.collect.Streams;
-import dev.trimtab.core.command.TargetChange;
-import dev.trimtab.model.TargetId;
-import dev.trimtab.core.target.TargetSnapshot;
-import dev.trimtab.core.log.history.Transaction;
-import dev.trimtab.core.log.history.TransactionCodec;
-import com.google.common.cache.CacheLoader;
-import com.google.common.cache.LoadingCache;
-import com.google.common.util.concurrent.UncheckedExecutionException;
 
 /** Reads the changes of single targets from the log. Thread-safe; calls block. */
 public final class ChangeLog {
@@ -36,8 +37,11 @@ public final class ChangeLog {
     public ChangeLog(ConfigStore store, EarlierTargets earlierTargets) {
         this.store = store;
         this.earlierTargets = earlierTargets;
-        this.decoded = CacheBuilder.newBuilder().softValues().maximumSize(16).expireAfterWrite(Duration.ofSeconds(30))
-            .build(CacheLoader.from(index -> store.transaction(index).map(TransactionCodec::decode)));
+        this.decoded = CacheBuilder.newBuilder()
+                .softValues()
+                .maximumSize(16)
+                .expireAfterWrite(Duration.ofSeconds(30))
+                .build(CacheLoader.from(index -> store.transaction(index).map(TransactionCodec::decode)));
     }
 
     public Optional<Transaction> transaction(long index) {
@@ -48,7 +52,9 @@ public final class ChangeLog {
         }
     }
 
-    public Revision previous(TargetId target, Revision revision) { return store.jumps().revisions(target).previous(revision); }
+    public Revision previous(TargetId target, Revision revision) {
+        return store.jumps().revisions(target).previous(revision);
+    }
 
     /**
      * The changes that lead from a revision to a configuration, the oldest first. Retention may have deleted the first ones.
@@ -63,9 +69,12 @@ public final class ChangeLog {
         long below = to.transaction() + 1;
         for (Revision next = to.revision(); next.compareTo(last) > 0; next = previous(target, next)) {
             long index = changes.isEmpty() ? to.transaction() : known.getOrDefault(next, 0L);
-            TargetChange change = transaction(index).map(one -> one.targets().get(target)).orElse(null);
+            TargetChange change =
+                    transaction(index).map(one -> one.targets().get(target)).orElse(null);
             if (change == null) {
-                (from.isEmpty() ? before(target, below) : all(target, below)).takeWhile(one -> one.revision().compareTo(last) > 0).forEach(changes::add);
+                (from.isEmpty() ? before(target, below) : all(target, below))
+                        .takeWhile(one -> one.revision().compareTo(last) > 0)
+                        .forEach(changes::add);
                 break;
             }
             changes.add(new LoggedChange(index, change));
@@ -76,9 +85,13 @@ public final class ChangeLog {
     }
 
     /** The changes before a transaction, the newest first. */
-    public Stream<LoggedChange> before(TargetId target, long transaction) { return all(target, transaction).limit(SEARCHED_MAX); }
+    public Stream<LoggedChange> before(TargetId target, long transaction) {
+        return all(target, transaction).limit(SEARCHED_MAX);
+    }
 
     private Stream<LoggedChange> all(TargetId target, long below) {
-        return Streams.stream(ReverseHistory.of(store, target, below)).map(one -> new LoggedChange(one.index(), requireNonNull(one.targets().get(target))));
+        return Streams.stream(ReverseHistory.of(store, target, below))
+                .map(one -> new LoggedChange(
+                        one.index(), requireNonNull(one.targets().get(target))));
     }
 }

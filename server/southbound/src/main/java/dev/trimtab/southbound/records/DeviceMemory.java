@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.records;
 
-import dev.trimtab.southbound.diff.Nodes;
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.log.BackendId;
@@ -10,6 +9,7 @@ import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
+import dev.trimtab.southbound.diff.Nodes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class DeviceMemory {
     private static final Logger log = LoggerFactory.getLogger(DeviceMemory.class);
 
-    
     private static final int CHANGES_AT_ONCE = 1000;
     private static final Codec<Fact> CODEC =
             Codec.text(fact -> fact.kind() + " " + fact.digest() + " " + fact.path(), text -> {

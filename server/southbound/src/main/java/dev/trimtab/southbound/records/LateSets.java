@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.records;
 
-import java.util.function.UnaryOperator;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -59,11 +59,11 @@ public final class LateSets {
     }
 
     /** Takes nodes out that the server has given up, so that no repair deletes them. */
-public synchronized void alter(UnaryOperator<TargetSnapshot> change) {
-  sets.replaceAll((_, late) -> new Late(change.apply(late.sent()), late.due(), late.isRepaired()));
-}
+    public synchronized void alter(UnaryOperator<TargetSnapshot> change) {
+        sets.replaceAll((_, late) -> new Late(change.apply(late.sent()), late.due(), late.isRepaired()));
+    }
 
-/** Whether one may still overwrite something of this revision. */
+    /** Whether one may still overwrite something of this revision. */
     public synchronized boolean threaten(Revision confirmed) {
         return open().anyMatch(late -> !late.sent().revision().equals(confirmed));
     }

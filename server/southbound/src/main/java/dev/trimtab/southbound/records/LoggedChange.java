@@ -1,20 +1,27 @@
 package dev.trimtab.southbound.records;
 
-import dev.trimtab.engine.schema.Annotations;
-import dev.trimtab.core.log.BackendId;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.core.command.Lineage;
-import java.util.List;
-import dev.trimtab.model.Revision;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.BackendId;
+import dev.trimtab.engine.schema.Annotations;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Revision;
+import java.util.List;
+
 /** One transaction's change of one target. */
 public record LoggedChange(long transaction, TargetChange change) {
     /** The change of a dry run, which comes after all of the log. */
-    public static LoggedChange uncommitted(TargetChange change) { return new LoggedChange(Long.MAX_VALUE, change); }
+    public static LoggedChange uncommitted(TargetChange change) {
+        return new LoggedChange(Long.MAX_VALUE, change);
+    }
 
-    public Revision revision() { return change.revision(); }
+    public Revision revision() {
+        return change.revision();
+    }
 
-    public Lineage lineage() { return change.lineage(); }
+    public Lineage lineage() {
+        return change.lineage();
+    }
 
     /** Whether it is an import from a backend, or the undo of one. Earlier releases did not store the backend. */
     public boolean isImportAt(BackendId backend) {
@@ -24,6 +31,10 @@ public record LoggedChange(long transaction, TargetChange change) {
 
     /** Its edits without annotations, which no backend gets. A migration has none. */
     public List<Edit> edits() {
-        return change.migrated().isPresent() ? List.of() : change.edits().stream().filter(edit -> !Annotations.isAt(edit.path())).toList();
+        return change.migrated().isPresent()
+                ? List.of()
+                : change.edits().stream()
+                        .filter(edit -> !Annotations.isAt(edit.path()))
+                        .toList();
     }
 }

@@ -1,25 +1,27 @@
 package dev.trimtab.southbound.records;
 
-import java.util.concurrent.atomic.AtomicLong;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.Table;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
-import java.util.List;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import dev.trimtab.core.log.Table;
+
 /**
  * What devices had before each transaction, where that was not the configured value. Most transactions need no record. An empty record
  * says that the values are unknown; it fits into any quota. Thread-safe; calls block. Source: ADR 130.
  */
 public final class Overwritten {
     static final String PREFIX = "overwritten/";
-    private static final Codec<String[][]> CODEC = Codec.json(new ObjectMapper(), String[][].class).compressed();
+    private static final Codec<String[][]> CODEC =
+            Codec.json(new ObjectMapper(), String[][].class).compressed();
 
     private final ConfigStore store;
     private final Table<byte[]> table;
@@ -44,7 +46,9 @@ public final class Overwritten {
      * @param cause the changed node that overwrote it: itself, or one that displaced it through a choice or a condition
      */
     public record Node(Path path, Kind kind, String text, Path cause) {
-        public Node(Path path, Kind kind) { this(path, kind, "", path); }
+        public Node(Path path, Kind kind) {
+            this(path, kind, "", path);
+        }
     }
 
     public Overwritten(ConfigStore store) {
@@ -55,8 +59,13 @@ public final class Overwritten {
     /** Empty if it is unknown what the device had. */
     public Optional<List<Node>> by(BackendId backend, Revision revision) {
         List<Table.Row<byte[]>> rows = table.rows(prefix(backend, revision));
-        return rows.isEmpty() ? Optional.of(List.of()) : Optional.of(rows.getFirst()).filter(row -> row.value().length > 0)
-            .map(row -> Stream.of(CODEC.decode().apply(row.id(), row.value())).map(Overwritten::node).toList());
+        return rows.isEmpty()
+                ? Optional.of(List.of())
+                : Optional.of(rows.getFirst())
+                        .filter(row -> row.value().length > 0)
+                        .map(row -> Stream.of(CODEC.decode().apply(row.id(), row.value()))
+                                .map(Overwritten::node)
+                                .toList());
     }
 
     /** Values for which the store has no room become unknown. */
@@ -68,9 +77,15 @@ public final class Overwritten {
             return;
         }
         try {
-            table.put(id, nodes.map(all -> all.stream().map(Overwritten::words).toArray(String[][]::new)).map(CODEC.encode()).orElse(new byte[0]));
+            table.put(
+                    id,
+                    nodes.map(all -> all.stream().map(Overwritten::words).toArray(String[][]::new))
+                            .map(CODEC.encode())
+                            .orElse(new byte[0]));
         } catch (FailureException e) {
-            if (!(e.failure() instanceof Failure.Malformed || e.failure() instanceof Failure.Throttled)) { throw e; }
+            if (!(e.failure() instanceof Failure.Malformed || e.failure() instanceof Failure.Throttled)) {
+                throw e;
+            }
             table.put(id, new byte[0]);
         }
     }
@@ -82,11 +97,20 @@ public final class Overwritten {
         }
     }
 
-    private static String prefix(BackendId backend, Revision revision) { return backend + "#" + revision + "#"; }
-
-    private static String[] words(Node node) {
-        return new String[] {node.path().toString(), node.kind().name(), node.text(), node.cause().toString()};
+    private static String prefix(BackendId backend, Revision revision) {
+        return backend + "#" + revision + "#";
     }
 
-    private static Node node(String[] words) { return new Node(Path.parse(words[0]), Kind.valueOf(words[1]), words[2], Path.parse(words[3])); }
+    private static String[] words(Node node) {
+        return new String[] {
+            node.path().toString(),
+            node.kind().name(),
+            node.text(),
+            node.cause().toString()
+        };
+    }
+
+    private static Node node(String[] words) {
+        return new Node(Path.parse(words[0]), Kind.valueOf(words[1]), words[2], Path.parse(words[3]));
+    }
 }

@@ -75,8 +75,7 @@ public final class PriorValues {
 
     /** The entries that the devices of a target kept in owned lists, when those were last sent. */
     public static Set<NodeKey> unremovable(RecordStore store, TargetId target) {
-        return Set.copyOf(Maps.filterEntries(
-                        of(store, target), one -> isUnremovable(one.getKey(), one.getValue()))
+        return Set.copyOf(Maps.filterEntries(of(store, target), one -> isUnremovable(one.getKey(), one.getValue()))
                 .keySet());
     }
 
@@ -145,8 +144,6 @@ public final class PriorValues {
     private static NodeKey key(JsonNode text) {
         return NodeKey.of(Path.parse(text.asText()));
     }
-
-
 
     /** Whether a node was saved because its list is owned. That list is among its causes. */
     public static boolean isOfOwnedList(NodeKey node, Saved saved) {

@@ -160,7 +160,9 @@ public final class Results implements Controller {
 
     /** An acceptance and what is known of its delivery are recorded together, so that nobody sees the first alone. */
     private static Stream<TargetResult> notes(TargetResult result) {
-        if (result.isIsolated() || (result.status() != TargetResult.Status.PENDING && result.status() != TargetResult.Status.NOT_VERIFIED)) {
+        if (result.isIsolated()
+                || (result.status() != TargetResult.Status.PENDING
+                        && result.status() != TargetResult.Status.NOT_VERIFIED)) {
             return Stream.of(result);
         }
         var accepted = new TargetResult(

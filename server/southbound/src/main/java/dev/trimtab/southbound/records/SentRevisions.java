@@ -90,9 +90,11 @@ public final class SentRevisions {
     }
 
     /** Whether the backend may have got a revision, alone or within a later one. */
-public synchronized boolean mayHave(Revision revision) { return snapshots.ceilingKey(revision) != null; }
+    public synchronized boolean mayHave(Revision revision) {
+        return snapshots.ceilingKey(revision) != null;
+    }
 
-/** The configuration to send: {@code intended}, or the last one sent if too many are unanswered. */
+    /** The configuration to send: {@code intended}, or the last one sent if too many are unanswered. */
     public synchronized TargetSnapshot next(TargetSnapshot intended) {
         return snapshots.size() > SNAPSHOTS_MAX ? snapshots.lastEntry().getValue() : intended;
     }

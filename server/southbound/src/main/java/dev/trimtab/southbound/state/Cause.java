@@ -1,15 +1,24 @@
 package dev.trimtab.southbound.state;
 
 import java.util.Locale;
+
 /** The code beside a backend's last error, for programs. */
 public enum Cause {
-/** The backend refuses to be read. */
-UNREADABLE,
-/** A comparison got no answer. */
-NO_ANSWER,
-/** The backend reports only nodes that the model does not know. */
-NOT_UNDERSTOOD,
-NOT_SHOWN, UNCOMPARED, UNRESTORED, RESTORE, NEW_ADDRESS, UNDONE_IMPORT, OTHER;
+    /** The backend refuses to be read. */
+    UNREADABLE,
+    /** A comparison got no answer. */
+    NO_ANSWER,
+    /** The backend reports only nodes that the model does not know. */
+    NOT_UNDERSTOOD,
+    NOT_SHOWN,
+    UNCOMPARED,
+    UNRESTORED,
+    RESTORE,
+    NEW_ADDRESS,
+    UNDONE_IMPORT,
+    OTHER;
 
-public String word() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }

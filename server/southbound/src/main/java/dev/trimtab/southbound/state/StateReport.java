@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.state;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.engine.tree.Edit;
@@ -22,15 +21,13 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Publishes one backend's status, as a part of its {@link TargetState}. Thread-safe; updates are published in order. */
 public final class StateReport {
-    
 
     /** Begins the error of a device of which some nodes cannot be read. */
     public static final String NOT_SHOWN = "the device does not show, or the server cannot read: ";
-
-    
 
     private static final int ERROR_MAX = 1024;
     private static final int LISTED_MAX = 5;
@@ -60,7 +57,7 @@ public final class StateReport {
     /** Why it is not known what the backend has; empty while there is evidence. A comparison that begins later clears it. */
     private String unverified = "";
 
-private Cause doubt = Cause.OTHER;
+    private Cause doubt = Cause.OTHER;
     /** Counts the reasons for doubt. */
     private long doubts;
     /** Whether a Set that got no answer may still overwrite something. */
@@ -141,7 +138,7 @@ private Cause doubt = Cause.OTHER;
 
     /** Nothing says "in sync" until a comparison that begins from now on has found no difference. */
     public synchronized void unverified(Cause cause, String reason) {
-doubt = cause;
+        doubt = cause;
         doubts++;
         unverified = reason;
         if (sync.equals("in-sync")) {
@@ -183,9 +180,15 @@ doubt = cause;
 
     private List<Edit> doubt() {
         if (awaitsLateSet) {
-            return error(Cause.UNCOMPARED, "an earlier Set got no answer and may still arrive; what it touched will be sent again");
+            return error(
+                    Cause.UNCOMPARED,
+                    "an earlier Set got no answer and may still arrive; what it touched will be sent again");
         }
-        return unverified.isEmpty() ? List.of(new Edit.Delete(state.child("last-error"), "\"\""), new Edit.Delete(state.child("cause"), "\"\"")) : error(doubt, unverified);
+        return unverified.isEmpty()
+                ? List.of(
+                        new Edit.Delete(state.child("last-error"), "\"\""),
+                        new Edit.Delete(state.child("cause"), "\"\""))
+                : error(doubt, unverified);
     }
 
     /** Whether an adapter does not send something that is configured. */
@@ -382,16 +385,22 @@ doubt = cause;
     }
 
     public void problem(String reason) {
-        problem(Cause.OTHER, reason); }
+        problem(Cause.OTHER, reason);
+    }
 
-public void problem(Cause cause, String reason) { put(error(cause, reason)); }
+    public void problem(Cause cause, String reason) {
+        put(error(cause, reason));
+    }
 
     /** Whether there is a connection to the backend. */
     public boolean isConnected() {
         return connected;
     }
 
-    private List<Edit> error(Cause cause, String reason) { return List.of(leaf("cause", cause.word()),  leaf("last-error", reason.length() > ERROR_MAX ? reason.substring(0, ERROR_MAX) : reason));
+    private List<Edit> error(Cause cause, String reason) {
+        return List.of(
+                leaf("cause", cause.word()),
+                leaf("last-error", reason.length() > ERROR_MAX ? reason.substring(0, ERROR_MAX) : reason));
     }
 
     private Edit contact() {
@@ -399,9 +408,11 @@ public void problem(Cause cause, String reason) { put(error(cause, reason)); }
         return leaf("last-contact", now.toString());
     }
 
-    private void put(List<Edit> error, Edit... more) { report(Stream.concat(error.stream(), Stream.of(more)).toList()); }
+    private void put(List<Edit> error, Edit... more) {
+        report(Stream.concat(error.stream(), Stream.of(more)).toList());
+    }
 
-private void put(Edit... edits) {
+    private void put(Edit... edits) {
         report(List.of(edits));
     }
 

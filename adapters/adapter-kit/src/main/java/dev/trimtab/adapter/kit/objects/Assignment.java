@@ -1,6 +1,7 @@
 package dev.trimtab.adapter.kit.objects;
 
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +19,9 @@ final class Assignment {
     private volatile List<Assignment> earlier = List.of();
     private volatile boolean isDone;
     private volatile @Nullable BackendException failure;
-    private volatile @Nullable List<WantedObject> undoneTo;
+    private volatile @Nullable Undo undo;
+
+    record Undo(List<WantedObject> wanted, ChangeInfo change) {}
 
     /** @param isTranslated false if the configuration cannot be translated for the system; then it keeps what it holds */
     Assignment(List<WantedObject> wanted, Optional<TransactionInfo> transaction, boolean isTranslated) {
@@ -37,18 +40,18 @@ final class Assignment {
     }
 
     /** Says that an undo led to it. */
-    void markAsUndo() {
-        undoneTo = wanted;
+    void markAsUndo(ChangeInfo change) {
+        undo = new Undo(wanted, change);
     }
 
     /** Takes over the undo that its predecessor has not carried out. */
     void inheritUndo(Assignment before) {
-        undoneTo = before.undoneTo;
+        undo = before.undo;
     }
 
     /** What the last undo wanted, if the system may not have got that yet. */
-    Optional<List<WantedObject>> undoneTo() {
-        return Optional.ofNullable(undoneTo);
+    Optional<Undo> undo() {
+        return Optional.ofNullable(undo);
     }
 
     /** What has to be sent first, the oldest first. */
@@ -59,7 +62,7 @@ final class Assignment {
     /** The system has accepted or refused it. */
     void done() {
         isDone = true;
-        undoneTo = null;
+        undo = null;
         earlier = List.of();
     }
 

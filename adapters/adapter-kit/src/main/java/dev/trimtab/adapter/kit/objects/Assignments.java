@@ -49,7 +49,7 @@ final class Assignments {
         var assignment = new Assignment(wanted, change.transaction(), refusal == null);
         assignment.failed(refusal);
         if (change.isUndo()) {
-            assignment.markAsUndo();
+            assignment.markAsUndo(change);
         } else if (before != null) {
             assignment.inheritUndo(before);
         }

@@ -6,6 +6,7 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.SystemsHealth;
 import dev.trimtab.adapter.kit.internal.SetTrace;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class Change {
         if (info.isUndo()) {
             recoveries.values().forEach(Recovery::noteUndo);
         }
-        noteWanted(info.isUndo());
+        noteWanted(info);
         refuseUntranslated();
         Map<URI, List<WantedObject>> first = parts(wanted.keySet(), wanted.keySet());
         tell(first);
@@ -69,7 +70,7 @@ final class Change {
         Map<URI, List<WantedObject>> then = parts(concerned, failures.keySet());
         then.entrySet().removeIf(part -> part.getValue().equals(first.get(part.getKey())));
         tell(then);
-        noteWanted(false); // an object that has moved is wanted under its new key
+        noteWanted(ChangeInfo.NONE); // an object that has moved is wanted under its new key
         Set<URI> present = new HashSet<>(wanted.keySet());
         present.addAll(ledger.presentSystems());
         present.addAll(recoveries.keySet());
@@ -104,13 +105,13 @@ final class Change {
     }
 
     /** An undo is on the disk when it returns: if it fails, the next change must not delete what it was to release. */
-    private void noteWanted(boolean isUndo) {
+    private void noteWanted(ChangeInfo change) {
         for (URI system : ledger.presentSystems()) {
-            if (isUndo || ledger.hasUndone(system)) {
-                systems.apply(system).system().noteWanted(target, objects(wanted, ledger, system), isUndo);
+            if (change.isUndo() || ledger.hasUndone(system)) {
+                systems.apply(system).system().noteWanted(target, objects(wanted, ledger, system), change);
             }
         }
-        if (isUndo) {
+        if (change.isUndo()) {
             ledger.save();
         }
     }
@@ -123,6 +124,11 @@ final class Change {
     /** The systems that did not accept their part. */
     Set<URI> failed() {
         return failures.keySet();
+    }
+
+    /** The nodes whose objects a system has refused while it took the rest; empty if it took nothing. */
+    Set<Path> refusedNodes(URI system) {
+        return failures.get(system) instanceof BackendRefusedException refusal ? refusal.nodes() : Set.of();
     }
 
     private boolean isRecovered(URI system, Recovery recovery) {
@@ -139,6 +145,12 @@ final class Change {
         wanted.forEach((system, part) -> {
             BackendRefusedException refusal = part.refusal();
             if (refusal != null) {
+                if (!failures.containsKey(system) && ledger.isPresent(system)) {
+                    systems.apply(system)
+                            .system()
+                            .withSuspensions(target, part.objects())
+                            .ifPresent(objects -> tell(system, objects));
+                }
                 failures.put(system, refusal);
                 health.changed(target, system, refusal);
             }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.Map;
@@ -84,4 +85,14 @@ public interface ClientContext {
 
     /** Something changed at a system, or its watch broke. The kit checks it soon; calls that come meanwhile are merged. */
     void changed(URI system);
+
+    /** Whether a write of an object may overwrite what others have changed in it. If not, it should send only its own change. */
+    default boolean correctsDrift(ObjectKey key) {
+        return true;
+    }
+
+    /** The node that an object in the ledger was made from. */
+    default Optional<Path> origin(ObjectKey key) {
+        return Optional.empty();
+    }
 }

@@ -10,7 +10,6 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +41,7 @@ final class Driver {
     private final Clock clock;
     private final Refusals refusals;
     private final Portions portions;
+    private final DriftPolicy drift;
     private final Map<ObjectKey, Instant> toldAt = new HashMap<>();
 
     /** @param repeatAfter how old news must be before they are told again to a system that does not say whether it has them */
@@ -52,7 +52,9 @@ final class Driver {
             Fence fence,
             Duration repeatAfter,
             Clock clock,
-            Portions portions) {
+            Portions portions,
+            DriftPolicy drift) {
+        this.drift = drift;
         this.portions = portions;
         this.fence = fence;
         this.system = system;
@@ -96,7 +98,9 @@ final class Driver {
                 new Run(target, rest, writes, refused).carryOut(harmed, found, originals);
             }
         }
+        plan.puts().stream().filter(ledger::isAccepted).forEach(object -> drift.noteWritten(target, object.key()));
         portions.delete(target, endpoint, plan, goal);
+        plan.deletes().forEach(key -> drift.noteWritten(target, key));
         if (!refused.isEmpty()) {
             throw new BackendRefusedException(String.join("; ", refused));
         }
@@ -293,45 +297,36 @@ final class Driver {
     }
 
     /**
-     * Brings the ledger into line with what an endpoint holds of a target now.
+     * Marks the objects that an endpoint does not hold as it accepted them, so that they are sent again.
      *
+     * @param isRequested whether the server asks for a correction
      * @param pause called between requests; a change may come in between
+     * @return whether there is drift that the policy leaves as it is
      */
-    void compare(TargetId target, URI endpoint, Runnable pause) throws BackendException {
+    boolean compare(TargetId target, URI endpoint, boolean isRequested, Runnable pause) throws BackendException {
         Ledger ledger = ledgers.of(target);
-        List<ObjectKey> readable = new ArrayList<>();
-        List<ObjectKey> bulk = new ArrayList<>();
-        for (ObjectKey key : present(ledger, endpoint)) {
-            if (portions.has(key)) {
-                bulk.add(key);
-            } else if (key.kind().isReadable()) {
-                readable.add(key);
-            } else {
-                repeat(ledger, key);
+        List<ObjectKey> present = present(ledger, endpoint);
+        present.stream()
+                .filter(key -> !key.kind().isReadable() && !portions.has(key))
+                .forEach(key -> repeat(ledger, key));
+        var comparison = new Comparison(client);
+        boolean keepsDrift = false;
+        for (List<ObjectKey> keys : comparison.reads(present)) {
+            Map<ObjectKey, JsonNode> held = client.read(endpoint, keys);
+            for (ObjectKey key : keys) {
+                Optional<WantedObject> accepted = ledger.acceptedObject(key);
+                var difference = accepted.flatMap(object -> comparison.of(object, held.get(key)));
+                if (difference.isPresent() && !drift.noteDrift(target, key, difference.get(), isRequested)) {
+                    keepsDrift = true;
+                } else if (!held.containsKey(key)) {
+                    ledger.noteGone(system, key);
+                } else if (accepted.isEmpty() || difference.isPresent()) {
+                    ledger.doubt(key);
+                }
             }
-        }
-        int atOnce = client.readsAtOnce();
-        for (int from = 0; from < readable.size(); from += atOnce) {
-            compare(ledger, endpoint, readable.subList(from, Math.min(from + atOnce, readable.size())));
             pause.run();
         }
-        if (!bulk.isEmpty()) {
-            compare(ledger, endpoint, bulk);
-        }
-    }
-
-    private void compare(Ledger ledger, URI endpoint, List<ObjectKey> keys) throws BackendException {
-        Map<ObjectKey, JsonNode> held = client.read(endpoint, keys);
-        for (ObjectKey key : keys) {
-            JsonNode body = held.get(key);
-            if (body == null) {
-                ledger.noteGone(system, key);
-            } else if (!ledger.accepted(key)
-                    .map(accepted -> client.isHeld(accepted, body))
-                    .orElse(false)) {
-                ledger.doubt(key);
-            }
-        }
+        return keepsDrift;
     }
 
     /** What a system holds but does not serve is told again. */

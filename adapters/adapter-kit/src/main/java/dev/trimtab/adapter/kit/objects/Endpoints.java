@@ -71,9 +71,9 @@ final class Endpoints {
         all.addAll(behind(target, wanted.get()));
         require(target, all);
         atEach(all, endpoint -> {
-            driver(target).compare(target, endpoint, pause);
+            boolean keepsDrift = driver(target).compare(target, endpoint, false, pause);
             driver(target).drive(target, endpoint, wanted.get());
-            if (endpoint.equals(system)) {
+            if (endpoint.equals(system) && !keepsDrift) {
                 driver(target).compareService(target, wanted.get().all());
                 driver(target).drive(target, system, wanted.get());
             }
@@ -88,11 +88,11 @@ final class Endpoints {
     }
 
     /** Asks what they hold, and sends nothing. */
-    void compare(TargetId target) throws BackendException {
+    void compare(TargetId target, boolean isRequested) throws BackendException {
         Set<URI> all = new TreeSet<>();
         ledgers.of(target).present(system).forEach(key -> all.add(key.endpoint()));
         require(target, all);
-        atEach(all, endpoint -> driver(target).compare(target, endpoint, () -> {}));
+        atEach(all, endpoint -> driver(target).compare(target, endpoint, isRequested, () -> {}));
     }
 
     private Driver driver(TargetId target) {

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import dev.trimtab.model.Path;
 import java.io.IOException;
@@ -43,12 +44,15 @@ final class Ledger extends LedgerView {
      * The configuration has changed.
      *
      * @param isWanted says whether it has the object with this key and origin
-     * @param isUndo whether the adopted objects that it lacks are to be released. Those that an earlier undo left stay so marked
+     * @param change says which of the adopted objects that it lacks are to be released. Those that an earlier undo left stay so marked
      */
-    synchronized void noteWanted(URI system, BiPredicate<ObjectKey, Path> isWanted, boolean isUndo) {
+    synchronized void noteWanted(URI system, BiPredicate<ObjectKey, Path> isWanted, ChangeInfo change) {
         for (ObjectKey key : List.copyOf(
-                isUndo ? index.at(system).present() : index.at(system).undone())) {
-            change(key, entry -> entry.undone(!isWanted.test(key, entry.origin())));
+                change.isUndo() ? index.at(system).present() : index.at(system).undone())) {
+            change(
+                    key,
+                    entry -> entry.undone(!isWanted.test(key, entry.origin())
+                            && (entry.isUndone() || change.isUndoAt(entry.origin()))));
         }
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
 import java.util.List;
@@ -21,8 +22,16 @@ final class LedgerContext implements ClientContext {
     private final Consumer<URI> onChange;
     private final Fence fence;
     private final Storage storage;
+    private final DriftPolicy drift;
 
-    LedgerContext(Ledgers ledgers, List<ObjectKind> kinds, Consumer<URI> onChange, Fence fence, Storage storage) {
+    LedgerContext(
+            Ledgers ledgers,
+            List<ObjectKind> kinds,
+            Consumer<URI> onChange,
+            Fence fence,
+            Storage storage,
+            DriftPolicy drift) {
+        this.drift = drift;
         this.storage = storage;
         this.fence = fence;
         this.ledgers = ledgers;
@@ -114,5 +123,15 @@ final class LedgerContext implements ClientContext {
     @Override
     public void changed(URI system) {
         onChange.accept(system);
+    }
+
+    @Override
+    public boolean correctsDrift(ObjectKey key) {
+        return ledgers.owner(key).map(target -> drift.corrects(target, key)).orElse(true);
+    }
+
+    @Override
+    public Optional<Path> origin(ObjectKey key) {
+        return ledgers.owning(key).flatMap(ledger -> ledger.origin(key));
     }
 }

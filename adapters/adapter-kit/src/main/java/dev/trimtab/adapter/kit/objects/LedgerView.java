@@ -221,6 +221,17 @@ sealed class LedgerView permits Ledger {
         return Optional.ofNullable(entries.get(key)).map(LedgerEntry::accepted);
     }
 
+    /** As {@link #accepted}, with its system and origin. */
+    synchronized Optional<WantedObject> acceptedObject(ObjectKey key) {
+        return Optional.ofNullable(entries.get(key))
+                .flatMap(entry -> Optional.ofNullable(entry.accepted())
+                        .map(body -> new WantedObject(key, entry.system(), entry.origin(), body)));
+    }
+
+    synchronized Optional<Path> origin(ObjectKey key) {
+        return Optional.ofNullable(entries.get(key)).map(LedgerEntry::origin);
+    }
+
     /** What an object is while no change is under way; empty if it is not wanted then. */
     synchronized Optional<JsonNode> settledBody(ObjectKey key) {
         return Optional.ofNullable(entries.get(key)).map(LedgerEntry::settled);

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * One system with the endpoints behind it, for every target that has something there. Thread-safe.
  *
- * <p>A change is atomic. After a refusal, the accepted part is rolled back at once. If an endpoint was unreachable, the client has
+ * <p>A change is atomic, unless a refusal names its nodes. After a refusal, the accepted part is rolled back at once. If an endpoint was unreachable, the client has
  * {@code settleTime} to repeat the request before that happens. A background check reads the system and repairs drift.
  *
  * <p>A system that converges in the background is only {@linkplain #assign assigned} its objects. The check then sends them, and nothing is
@@ -65,6 +65,7 @@ final class ManagedSystem implements AutoCloseable {
             SystemsHealth health,
             AllowedHosts hosts,
             Fence fence,
+            DriftPolicy drift,
             Runnable wake) {
         this.address = address;
 
@@ -79,7 +80,14 @@ final class ManagedSystem implements AutoCloseable {
                 address,
                 ledgers,
                 target -> new Driver(
-                        address, client.forTarget(target), ledgers, fence, settings.repeatAfter(), clock, portions),
+                        address,
+                        client.forTarget(target),
+                        ledgers,
+                        fence,
+                        settings.repeatAfter(),
+                        clock,
+                        portions,
+                        drift),
                 hosts);
         this.writer = new SystemWriter(address, isForgotten, client, ledgers, endpoints, leftBehind);
         this.assignments = new Assignments(address, client, health);
@@ -100,9 +108,9 @@ final class ManagedSystem implements AutoCloseable {
             }
         } catch (BackendRefusedException e) {
             unfinished.remove(target);
-            health.changed(target, address, e);
-            writer.takeBack(target);
-            throw e;
+            BackendRefusedException refusal = writer.afterRefusal(target, Goal.whole(wanted, transaction), e);
+            health.changed(target, address, refusal);
+            throw refusal;
         } catch (BackendUnavailableException e) {
             unfinished.put(
                     target,
@@ -115,9 +123,23 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
+    /** What the system holds, with the suspensions among these objects; empty if there are none. Does not wait for the lock. */
+    Optional<List<WantedObject>> withSuspensions(TargetId target, List<WantedObject> wanted) {
+        List<WantedObject> settled = ledgers.of(target).settled(address);
+        return Optional.of(settled.stream()
+                        .map(held -> {
+                            int at = SystemContent.search(wanted, held.key());
+                            return at >= 0 && client.forTarget(target).isSuspension(held, wanted.get(at))
+                                    ? wanted.get(at)
+                                    : held;
+                        })
+                        .toList())
+                .filter(next -> !next.equals(settled));
+    }
+
     /** See {@link Ledger#noteWanted}. Does not wait for the lock. */
-    void noteWanted(TargetId target, List<WantedObject> wanted, boolean isUndo) {
-        writer.noteWanted(target, wanted, isUndo);
+    void noteWanted(TargetId target, List<WantedObject> wanted, ChangeInfo change) {
+        writer.noteWanted(target, wanted, change);
     }
 
     /** Why the system is not in sync although it holds these objects; null if it is. */
@@ -149,7 +171,7 @@ final class ManagedSystem implements AutoCloseable {
      */
     boolean assign(
             TargetId target, List<WantedObject> wanted, ChangeInfo change, @Nullable BackendRefusedException refusal) {
-        noteWanted(target, wanted, change.isUndo());
+        noteWanted(target, wanted, change);
         synchronized (assignments) {
             Assignment before = assignments.of(target).orElse(null);
             boolean isSame = before == null
@@ -218,7 +240,7 @@ final class ManagedSystem implements AutoCloseable {
     void compare(TargetId target) throws BackendException {
         lock.lock();
         try {
-            endpoints.compare(target);
+            endpoints.compare(target, true);
         } finally {
             saveAndUnlock(ledgers.of(target));
         }
@@ -227,7 +249,7 @@ final class ManagedSystem implements AutoCloseable {
     /** One refused object does not keep drift in the others from being found; the next round repairs it. */
     private void compareQuietly(TargetId target) {
         try {
-            endpoints.compare(target);
+            endpoints.compare(target, false);
         } catch (BackendException e) {
             log.atDebug().addKeyValue("reason", e.reason()).log("system not compared");
         }
@@ -244,7 +266,7 @@ final class ManagedSystem implements AutoCloseable {
             endpoints.require(target, recovery.endpoints());
             recovery.find(target, client.forTarget(target), ledgers);
             if (recovery.followsUndo()) {
-                noteWanted(target, List.of(), true);
+                noteWanted(target, List.of(), new ChangeInfo(Optional.empty(), true, false));
             }
             leftBehind.expire(target);
             assignments.checked(target, null);

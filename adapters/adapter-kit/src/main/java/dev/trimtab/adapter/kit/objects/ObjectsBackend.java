@@ -16,6 +16,7 @@ import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Fence;
 import dev.trimtab.adapter.kit.Forecast;
 import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.Observer;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.Storage;
@@ -84,6 +85,7 @@ public final class ObjectsBackend implements Backend {
 
     private final Map<TargetId, ObjectDeliveries> deliveries = new ConcurrentHashMap<>();
     private final Storage storage;
+    private final DriftPolicy drift;
 
     private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
@@ -98,7 +100,11 @@ public final class ObjectsBackend implements Backend {
      *
      * @param sources needed if there are violations: then the objects do not show all that the configuration asks for
      */
-    private record Attempt(List<WantedObject> objects, List<Violation> violations, List<Wanted> sources) {}
+    private record Attempt(
+            Set<dev.trimtab.model.Path> refusedNodes,
+            List<WantedObject> objects,
+            List<Violation> violations,
+            List<Wanted> sources) {}
 
     /**
      * A backend that does nothing until it is resumed.
@@ -175,11 +181,12 @@ public final class ObjectsBackend implements Backend {
         this.forgotten = Set.copyOf(forgotten);
         this.ledgers = ledgers;
         this.storage = storage;
+        this.drift = new DriftPolicy(storage);
         this.hosts = hosts;
         for (TargetId target : ledgers.targets()) {
             recoveries.put(target, Recovery.of(ledgers.restored(target)));
         }
-        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake, fence, storage));
+        client.attach(new LedgerContext(ledgers, client.kinds(), this::wake, fence, storage, drift));
     }
 
     @Override
@@ -195,6 +202,7 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public void apply(TargetId target, Configuration configuration, ChangeInfo info) throws BackendException {
+        drift.set(target, info.reportsDrift());
         client.forTarget(target).configure(ConfigNode.root(configuration.json()));
         if (client.convergesInBackground()) {
             assign(target, configuration, info);
@@ -211,15 +219,19 @@ public final class ObjectsBackend implements Backend {
             Map<URI, Attempt> now = new HashMap<>();
             for (URI system : change.failed()) {
                 SystemContent part = wanted.getOrDefault(system, SystemContent.NOTHING);
+                Set<dev.trimtab.model.Path> nodes = change.refusedNodes(system);
                 now.put(
                         system,
                         new Attempt(
-                                part.objects(),
+                                nodes,
+                                part.objects().stream()
+                                        .filter(object -> nodes.isEmpty() || nodes.contains(object.origin()))
+                                        .toList(),
                                 part.violations(),
                                 part.violations().isEmpty() ? List.of() : translator.sources(system)));
             }
             failed.put(target, now);
-            refused.put(target, new RefusedChange(wanted, change.failed(), ledgers.of(target)));
+            refused.put(target, new RefusedChange(wanted, change, ledgers.of(target)));
             throw new BackendRefusedException(
                     e.reason(), before != null && before.entrySet().containsAll(now.entrySet()));
         }
@@ -318,9 +330,20 @@ public final class ObjectsBackend implements Backend {
     }
 
     @Override
+    public Optional<Observer> observer() {
+        return Optional.of(
+                new ObjectsObserver(client, ledgers, hosts, drift, this::translator, configurations::containsKey));
+    }
+
+    /** A system that cannot be read keeps its drift, and holds up no other. */
+    @Override
     public void prepareCorrection(TargetId target) throws BackendException {
         for (URI system : ledgers.of(target).presentSystems()) {
-            watched(system).system().compare(target);
+            try {
+                watched(system).system().compare(target);
+            } catch (BackendException e) {
+                health.checked(target, system, e);
+            }
         }
     }
 
@@ -371,14 +394,20 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public void release(TargetId target) {
-        if (client.convergesInBackground()) {
-            try {
+        try {
+            if (client.convergesInBackground()) {
                 deliveriesOf(target).clear();
-            } catch (BackendUnavailableException e) {
-                throw new UncheckedIOException(new IOException(e.reason(), e));
+                deliveries.remove(target);
             }
-            deliveries.remove(target);
+            releaseSystems(target);
+            drift.set(target, false);
+            drift.takeCorrections(target);
+        } catch (BackendUnavailableException e) {
+            throw new UncheckedIOException(new IOException(e.reason(), e));
         }
+    }
+
+    private void releaseSystems(TargetId target) {
         Set<URI> concerned = new TreeSet<>(ledgers.of(target).knownSystems());
         systems.forEach((address, watched) -> {
             if (watched.system().isUnfinished(target)) {
@@ -532,6 +561,7 @@ public final class ObjectsBackend implements Backend {
                     health,
                     hosts,
                     fence,
+                    drift,
                     () -> wake(address));
             var watched = new Watched(system, client, settings.checkInterval(), target -> onStateChange.accept(target));
             if (isResumed) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -73,6 +74,7 @@ final class Previews {
                     .filter(key -> key.endpoint().equals(endpoint))
                     .toList();
             text.append(client.preview(endpoint, puts, deletes).orElseGet(() -> names(puts, deletes, moves)));
+            text.append(drift(endpoint, puts));
             if (!deletes.isEmpty()) {
                 List<ObjectKey> released = leaving.getOrDefault(true, List.of()).stream()
                         .filter(key -> key.endpoint().equals(endpoint))
@@ -89,6 +91,30 @@ final class Previews {
         leaving.getOrDefault(true, List.of())
                 .forEach(key -> text.append("release ").append(key).append('\n'));
         return text.toString();
+    }
+
+    /** Where the objects that are about to be updated are not as the system accepted them. */
+    private String drift(URI endpoint, List<WantedObject> puts) {
+        List<WantedObject> known = puts.stream()
+                .flatMap(object -> ledger.acceptedObject(object.key()).stream())
+                .toList();
+        List<WantedObject> some = known.subList(0, Math.min(known.size(), client.readsAtOnce()));
+        try {
+            return new Comparison(client)
+                            .of(endpoint, some).stream()
+                                    .map(one -> "drift: it has "
+                                            + Objects.requireNonNull(one.found())
+                                                    .asText() + "\n")
+                                    .collect(Collectors.joining())
+                    + (some.size() < known.size()
+                            ? "not compared: " + (known.size() - some.size()) + " more objects\n"
+                            : "")
+                    + client.unverifiable()
+                            .map(reason -> "not compared: " + reason + "\n")
+                            .orElse("");
+        } catch (BackendException e) {
+            return "not compared: " + e.reason() + "\n";
+        }
     }
 
     private static List<ObjectKey> presentKeys(List<WantedObject> puts, Moves moves) {

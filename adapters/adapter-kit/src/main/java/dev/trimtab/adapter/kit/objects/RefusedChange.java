@@ -16,6 +16,9 @@ import java.util.function.Supplier;
 final class RefusedChange {
     private static final String REASON = "The system has not accepted the change, and keeps what it accepted before."
             + " No later change reaches it until that one is mended or undone.";
+    private static final String ALONE = "The system has refused this, and keeps what it had. Other changes reach it.";
+
+    private final Set<Path> refusedAlone = new HashSet<>();
 
     /** The nodes whose objects are not at their systems as they are wanted. */
     private final Set<Path> missing = new LinkedHashSet<>();
@@ -25,9 +28,15 @@ final class RefusedChange {
 
     private final Set<Path> ofOthers = new HashSet<>();
 
-    RefusedChange(Map<URI, SystemContent> wanted, Set<URI> failed, Ledger ledger) {
-        for (URI system : failed) {
-            compare(wanted.getOrDefault(system, SystemContent.NOTHING).objects(), ledger.settled(system));
+    RefusedChange(Map<URI, SystemContent> wanted, Change change, Ledger ledger) {
+        Set<URI> failed = new HashSet<>();
+        for (URI system : change.failed()) {
+            Set<Path> nodes = change.refusedNodes(system);
+            refusedAlone.addAll(nodes);
+            if (nodes.isEmpty()) {
+                failed.add(system);
+                compare(wanted.getOrDefault(system, SystemContent.NOTHING).objects(), ledger.settled(system));
+            }
         }
         wanted.forEach((system, content) -> content.objects()
                 .forEach(object -> addUpwards(object.origin(), failed.contains(system) ? ofFailed : ofOthers)));
@@ -70,6 +79,7 @@ final class RefusedChange {
                 untold.remove(remark.path());
             }
         }
+        refusedAlone.forEach(node -> corrected.add(new Remark(node, Remark.Status.REFUSED, ALONE)));
         untold.forEach(node -> corrected.add(new Remark(node, Remark.Status.REFUSED, REASON)));
         Set<Remark> known = remarks.stream().anyMatch(this::isDoubtful) ? Set.copyOf(before.get()) : Set.of();
         remarks.stream()

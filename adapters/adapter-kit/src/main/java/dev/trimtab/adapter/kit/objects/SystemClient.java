@@ -120,6 +120,16 @@ public interface SystemClient extends AutoCloseable {
         return read(endpoint, objects.stream().map(WantedObject::key).toList());
     }
 
+    /** Whether a change of an object only takes service away. It is then sent even while other nodes cannot be translated. */
+    default boolean isSuspension(WantedObject before, WantedObject after) {
+        return false;
+    }
+
+    /** Whether the bodies of a kind may have secrets. Drift, previews and the audit log then name their members without values. */
+    default boolean hasSecrets(ObjectKind kind) {
+        return true;
+    }
+
     /** Whether what a system holds is what it was given. Systems add members of their own and leave out empty ones. */
     default boolean isHeld(JsonNode sent, JsonNode held) {
         return Holding.isHeld(sent, held);

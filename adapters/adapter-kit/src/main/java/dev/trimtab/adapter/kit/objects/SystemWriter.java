@@ -3,10 +3,17 @@ package dev.trimtab.adapter.kit.objects;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +28,8 @@ record SystemWriter(
     private static final Logger log = LoggerFactory.getLogger(ManagedSystem.class);
 
     /** See {@link Ledger#noteWanted}. Needs no lock. */
-    void noteWanted(TargetId target, List<WantedObject> wanted, boolean isUndo) {
-        ledgers.of(target).noteWanted(address, SystemContent.having(wanted, client::movesInPlace), isUndo);
+    void noteWanted(TargetId target, List<WantedObject> wanted, ChangeInfo change) {
+        ledgers.of(target).noteWanted(address, SystemContent.having(wanted, client::movesInPlace), change);
     }
 
     /** Gives the objects that move their new keys. Returns the goal, widened to the objects that they displace. */
@@ -55,11 +62,11 @@ record SystemWriter(
 
     boolean reach(TargetId target, Assignment assignment) throws BackendException {
         assignment
-                .undoneTo()
+                .undo()
                 .ifPresent(
-                        wanted -> { // the ledger may have got objects since it was assigned
-                            noteWanted(target, wanted, true);
-                            noteWanted(target, assignment.wanted(), false);
+                        undo -> { // the ledger may have got objects since it was assigned
+                            noteWanted(target, undo.wanted(), undo.change());
+                            noteWanted(target, assignment.wanted(), ChangeInfo.NONE);
                         });
         boolean isTold = reach(target, ledgers.of(target).goal(address, assignment.wanted(), assignment.transaction()));
         assignment.done();
@@ -105,8 +112,46 @@ record SystemWriter(
                 : new BackendUnavailableException(reason);
     }
 
+    /** Sends the rest of a change whose refusal names its nodes, and rolls any other back. Returns the refusal that stands. */
+    BackendRefusedException afterRefusal(TargetId target, Goal goal, BackendRefusedException first) {
+        Map<Path, String> refused = new HashMap<>();
+        BackendRefusedException last = first;
+        while (!refused.keySet().containsAll(last.nodes())) {
+            for (Path node : last.nodes()) {
+                refused.putIfAbsent(node, last.reason());
+            }
+            try {
+                reach(target, without(refused.keySet(), goal, ledgers.of(target)));
+                return BackendRefusedException.ofNodes(refused);
+            } catch (BackendRefusedException e) {
+                last = e;
+            } catch (BackendException _) {
+                break;
+            }
+        }
+        takeBack(target);
+        return new BackendRefusedException(last.reason());
+    }
+
+    /** A goal in which the objects of some nodes stay as they are. */
+    private Goal without(Set<Path> nodes, Goal goal, Ledger ledger) {
+        Map<ObjectKey, WantedObject> objects = new TreeMap<>();
+        Set<ObjectKey> refused = new HashSet<>();
+        for (WantedObject object : goal.all()) {
+            if (nodes.contains(object.origin())) {
+                refused.add(object.key());
+            } else {
+                objects.put(object.key(), object);
+            }
+        }
+        ledger.settled(address).stream()
+                .filter(object -> nodes.contains(object.origin()) || refused.contains(object.key()))
+                .forEach(object -> objects.put(object.key(), object));
+        return ledger.goal(address, List.copyOf(objects.values()), goal.transaction());
+    }
+
     /** Rolls back to the last accepted change. If that fails, the next check retries it. */
-    void takeBack(TargetId target) {
+    private void takeBack(TargetId target) {
         try {
             endpoints.drive(target, settled(target));
         } catch (BackendException e) {

@@ -11,6 +11,7 @@ import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.Delivery;
 import dev.trimtab.adapter.kit.EffectAnalyzer;
 import dev.trimtab.adapter.kit.Forecast;
+import dev.trimtab.adapter.kit.Observer;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.objects.ObjectsBackend;
@@ -47,6 +48,16 @@ final class ProjectsBackend implements Backend {
             throw new BackendUnavailableException("the addresses of the clusters cannot be stored: " + e.getMessage());
         }
         objects.apply(target, configuration, change);
+    }
+
+    @Override
+    public Optional<Observer> observer() {
+        return objects.observer();
+    }
+
+    @Override
+    public void prepareCorrection(TargetId target) throws BackendException {
+        objects.prepareCorrection(target);
     }
 
     @Override

@@ -42,6 +42,11 @@ final class ProjectsClient implements SystemClient {
     }
 
     @Override
+    public boolean hasSecrets(ObjectKind kind) {
+        return false;
+    }
+
+    @Override
     public List<ObjectKind> kinds() {
         return List.of(
                 ProjectObjects.CONNECTION,

@@ -1,18 +1,18 @@
 package dev.trimtab.api.rest.target;
 
-import java.util.Comparator;
-import dev.trimtab.api.rest.http.Dtos;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.TransactionJson;
 import dev.trimtab.contract.targets.CorrectionDto;
 import dev.trimtab.contract.targets.DriftDto;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.BackendService;
+import java.util.Comparator;
 import java.util.List;
 
 /** Configuration drift of a target's backends: {@code /api/v1/targets/{target}/drift}. */
@@ -23,18 +23,34 @@ public record DriftResource(BackendService backends, Changes changes) {
 
     DriftDto compare(Principal principal, TargetId target) {
         List<BackendService.VisibleDrift> all = backends.drift(principal, target);
-List<Edit> edits = all.stream().flatMap(one -> one.edits().stream()).toList();
-boolean isKnown = !edits.isEmpty() || (!all.isEmpty() && all.stream().allMatch(one -> one.checked().isPresent()));
-boolean needsNames = all.size() > 1 || all.stream().anyMatch(one -> !one.reason().isEmpty());
-DriftDto drift = new DriftDto(isKnown, TransactionJson.edits(edits)).withBackends(needsNames ? all.stream().map(DriftResource::dto).toList() : null);
-return !isKnown ? drift : drift.withChecked(all.stream().flatMap(one -> one.checked().stream()).min(Comparator.naturalOrder()).orElseThrow())
-   .withMore(all.stream().anyMatch(BackendService.VisibleDrift::isCut))
-   .withAdditions(Dtos.nullIfEmpty(TransactionJson.edits(all.stream().flatMap(one -> one.additions().stream()).toList())))
-   .withUnknown(Dtos.nullIfEmpty(all.stream().flatMap(one -> one.unknown().stream()).map(Path::toString).toList())); }
+        List<Edit> edits = all.stream().flatMap(one -> one.edits().stream()).toList();
+        boolean isKnown = !edits.isEmpty()
+                || (!all.isEmpty() && all.stream().allMatch(one -> one.checked().isPresent()));
+        boolean needsNames =
+                all.size() > 1 || all.stream().anyMatch(one -> !one.reason().isEmpty());
+        DriftDto drift = new DriftDto(isKnown, TransactionJson.edits(edits))
+                .withBackends(needsNames ? all.stream().map(DriftResource::dto).toList() : null);
+        return !isKnown
+                ? drift
+                : drift.withChecked(all.stream()
+                                .flatMap(one -> one.checked().stream())
+                                .min(Comparator.naturalOrder())
+                                .orElseThrow())
+                        .withMore(all.stream().anyMatch(BackendService.VisibleDrift::isCut))
+                        .withAdditions(Dtos.nullIfEmpty(TransactionJson.edits(all.stream()
+                                .flatMap(one -> one.additions().stream())
+                                .toList())))
+                        .withUnknown(Dtos.nullIfEmpty(all.stream()
+                                .flatMap(one -> one.unknown().stream())
+                                .map(Path::toString)
+                                .toList()));
+    }
 
-private static BackendDriftDto dto(BackendService.VisibleDrift one) {
-  return new BackendDriftDto(one.backend(), one.checked().isPresent(), one.edits().size()).withReason(Dtos.nullIfEmpty(one.reason()));
-}
+    private static BackendDriftDto dto(BackendService.VisibleDrift one) {
+        return new BackendDriftDto(
+                        one.backend(), one.checked().isPresent(), one.edits().size())
+                .withReason(Dtos.nullIfEmpty(one.reason()));
+    }
 
     public CorrectionDto correct(Call<?> call) {
         backends.correct(call.principal(), call.target(), call.query().truth("free-values", false));

@@ -1,17 +1,17 @@
 package dev.trimtab.api.rest.target;
 
-import dev.trimtab.api.rest.http.Dtos;
-import dev.trimtab.model.Path;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.raw;
 
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.contract.targets.ForeignNodeDto;
 import dev.trimtab.contract.targets.ImportPreviewDto;
 import dev.trimtab.contract.targets.ImportProgressDto;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.model.Path;
 import dev.trimtab.southbound.BackendService;
 import java.util.Objects;
 
@@ -20,8 +20,11 @@ public record ImportResource(BackendService backends, Changes changes) {
     public ImportPreviewDto preview(Call<?> call) {
         BackendService.ImportPreview found = backends.previewImport(call.principal(), call.target(), backend(call));
         return new ImportPreviewDto(
-                Objects.requireNonNull(raw(found.json())),
-                each(found.foreign(), one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message()))).withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString)));
+                        Objects.requireNonNull(raw(found.json())),
+                        each(
+                                found.foreign(),
+                                one -> new ForeignNodeDto(one.path().toString(), one.rule(), one.message())))
+                .withDeleted(Dtos.nullIfEmpty(each(found.deleted(), Path::toString)));
     }
 
     public ImportProgressDto progress(Call<?> call) {

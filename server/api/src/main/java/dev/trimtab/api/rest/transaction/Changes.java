@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.transaction;
 
-import java.util.stream.Gatherers;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
@@ -50,12 +49,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /** Hands a decoded change to the transaction service, waits for backends where that was asked for, and answers. */
 public final class Changes {
     private static final int PREVIEWS_AT_ONCE = 50;
-private static final Set<String> UNANSWERED = Set.of("pending", "unreachable");
+    private static final Set<String> UNANSWERED = Set.of("pending", "unreachable");
 
     private final TransactionService transactions;
     private final ReadService reads;
@@ -102,11 +102,17 @@ private static final Set<String> UNANSWERED = Set.of("pending", "unreachable");
     }
 
     /** The commit's result; the answer's status is set to 200 and may be replaced before {@link #answer}. */
-    public CommitResult commit(Request request) { return commit(request.command(), request.options()); }
+    public CommitResult commit(Request request) {
+        return commit(request.command(), request.options());
+    }
 
-private CommitResult commit(Command command, WriteOptions options) {
-  CommitResult result = orRequest(options, () -> transactions.commit(command, options.abandoned()), () -> requests.filing().request(command));
-  return undoneIfRefused(command.principal(), result, options); }
+    private CommitResult commit(Command command, WriteOptions options) {
+        CommitResult result = orRequest(
+                options,
+                () -> transactions.commit(command, options.abandoned()),
+                () -> requests.filing().request(command));
+        return undoneIfRefused(command.principal(), result, options);
+    }
 
     /** Commits. If a second person is missing and the options say so, it asks for one, and the refusal names that request. */
     static CommitResult orRequest(
@@ -136,8 +142,14 @@ private CommitResult commit(Command command, WriteOptions options) {
     /** Commits what a backend has as the caller's own change. */
     public CommitResult takeOver(Principal principal, BackendService.Takeover change, WriteOptions given) {
         WriteOptions options = given.comment().isEmpty() ? given.commented(change.comment()) : given;
-        CommitResult result = commit(new Request(principal, change.operations(), change.expected(), options).command().withLineages(change.lineages()), options);
-return change.remark().isEmpty() ? result : result.withNotices(result.notices().withWarning(change.remark()));
+        CommitResult result = commit(
+                new Request(principal, change.operations(), change.expected(), options)
+                        .command()
+                        .withLineages(change.lineages()),
+                options);
+        return change.remark().isEmpty()
+                ? result
+                : result.withNotices(result.notices().withWarning(change.remark()));
     }
 
     /** Whether the request's idempotency key has led to a transaction already. */
@@ -220,11 +232,13 @@ return change.remark().isEmpty() ? result : result.withNotices(result.notices().
             ctx.header(TransactionResource.HEADER, Long.toString(result.index()));
         }
         long begun = System.nanoTime();
-Optional<List<TargetResult>> results =
+        Optional<List<TargetResult>> results =
                 options.patience().filter(_ -> result.index() > 0).map(wait -> await(ctx, result, wait, options));
         List<ApiTargetChangeDto> targets = targets(result, withEdits, results);
-        options.patience().ifPresent(wait -> targets.addAll(unchanged(principal, result, wait.minusNanos(System.nanoTime() - begun))));
-boolean pending = targets.stream().anyMatch(Changes::isPending);
+        options.patience()
+                .ifPresent(wait ->
+                        targets.addAll(unchanged(principal, result, wait.minusNanos(System.nanoTime() - begun))));
+        boolean pending = targets.stream().anyMatch(Changes::isPending);
         if (pending) {
             locate(ctx, result);
         }
@@ -248,14 +262,23 @@ boolean pending = targets.stream().anyMatch(Changes::isPending);
     }
 
     /** The targets that were as wanted already, and whose backends do not have that. */
-private List<ApiTargetChangeDto> unchanged(Principal principal, CommitResult result, Duration wait) {
-  List<TargetResult> lacking = backends.awaitUnchanged(principal, result, wait);
-  new BackendService.Awaited(lacking, true).refusal().ifPresent(refused -> { throw refused.asException(); });
-  return lacking.stream().map(one -> json.withStatus(new ApiTargetChangeDto(one.target().value()).withRevision(one.revision().value()), one.index(), one.target(), one.revision(),
-      one.status() == TargetResult.Status.PENDING ? Map.of() : Map.of(one.target(), one))).toList();
-}
+    private List<ApiTargetChangeDto> unchanged(Principal principal, CommitResult result, Duration wait) {
+        List<TargetResult> lacking = backends.awaitUnchanged(principal, result, wait);
+        new BackendService.Awaited(lacking, true).refusal().ifPresent(refused -> {
+            throw refused.asException();
+        });
+        return lacking.stream()
+                .map(one -> json.withStatus(
+                        new ApiTargetChangeDto(one.target().value())
+                                .withRevision(one.revision().value()),
+                        one.index(),
+                        one.target(),
+                        one.revision(),
+                        one.status() == TargetResult.Status.PENDING ? Map.of() : Map.of(one.target(), one)))
+                .toList();
+    }
 
-private static boolean isPending(ApiTargetChangeDto target) {
+    private static boolean isPending(ApiTargetChangeDto target) {
         return UNANSWERED.contains(target.statusOr(""))
                 || target.backendsOrEmpty().stream().anyMatch(backend -> UNANSWERED.contains(backend.status()));
     }
@@ -277,9 +300,20 @@ private static boolean isPending(ApiTargetChangeDto target) {
     /** The backends' previews of changes that are not committed; null for none. */
     public @Nullable List<ApiPreviewDto> previews(
             Principal principal, Map<TargetId, TargetChange> changes, boolean isUndo) {
-        return nullIfEmpty(new TreeMap<>(changes).entrySet().stream()
- .gather(Gatherers.mapConcurrent(PREVIEWS_AT_ONCE, change -> each(backends.previews(principal, change.getKey(), change.getValue(), isUndo),
-   one -> new ApiPreviewDto(change.getKey().value(), one.backend(), one.system(), word(one.outcome()), one.text())))).flatMap(List::stream).toList());
+        return nullIfEmpty(new TreeMap<>(changes)
+                .entrySet().stream()
+                        .gather(Gatherers.mapConcurrent(
+                                PREVIEWS_AT_ONCE,
+                                change -> each(
+                                        backends.previews(principal, change.getKey(), change.getValue(), isUndo),
+                                        one -> new ApiPreviewDto(
+                                                change.getKey().value(),
+                                                one.backend(),
+                                                one.system(),
+                                                word(one.outcome()),
+                                                one.text()))))
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     /** The destructive effects of a valid change set; null for none. */

@@ -66,12 +66,13 @@ public final class SecretEraser implements Eraser {
                 Maps.transformValues(
                         transaction.targets(),
                         change -> new TargetChange(
-                                change.model(),
-                                change.revision(),
-                                all.apply(change.edits()),
-                                change.migrated(),
-                                change.requested().map(all),
-                                change.sharesBefore()).with(change.lineage())));
+                                        change.model(),
+                                        change.revision(),
+                                        all.apply(change.edits()),
+                                        change.migrated(),
+                                        change.requested().map(all),
+                                        change.sharesBefore())
+                                .with(change.lineage())));
     }
 
     private static Transaction with(Transaction transaction, Map<TargetId, TargetChange> targets) {
@@ -92,12 +93,13 @@ public final class SecretEraser implements Eraser {
     private TargetChange erase(TargetChange change) {
         boolean isOfModel = change.model().equals(erasure.model());
         return new TargetChange(
-                change.model(),
-                change.revision(),
-                isOfModel ? erase(change.edits()) : change.edits(),
-                change.migrated().map(migrated -> erase(migrated, isOfModel)),
-                change.requested().map(edits -> isOfModel ? erase(edits) : edits),
-                change.sharesBefore()).with(change.lineage());
+                        change.model(),
+                        change.revision(),
+                        isOfModel ? erase(change.edits()) : change.edits(),
+                        change.migrated().map(migrated -> erase(migrated, isOfModel)),
+                        change.requested().map(edits -> isOfModel ? erase(edits) : edits),
+                        change.sharesBefore())
+                .with(change.lineage());
     }
 
     private Migrated erase(Migrated migrated, boolean isToModel) {

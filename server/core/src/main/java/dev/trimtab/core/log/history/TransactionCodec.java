@@ -1,6 +1,5 @@
 package dev.trimtab.core.log.history;
 
-import dev.trimtab.core.command.Lineage;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.google.common.collect.ImmutableMap;
 import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.CommittedTransaction;
@@ -88,8 +88,10 @@ public final class TransactionCodec {
         out.writeStartObject();
         out.writeStringField("model", change.model().name());
         out.writeStringField("version", change.model().version());
-        if (!change.lineage().equals(implied)) { out.writeStringField("lineage", change.lineage().text()); }
-write("edits", change.edits(), out);
+        if (!change.lineage().equals(implied)) {
+            out.writeStringField("lineage", change.lineage().text());
+        }
+        write("edits", change.edits(), out);
         if (change.requested().isPresent()) {
             write("requested", change.requested().get(), out);
         }
@@ -220,7 +222,7 @@ write("edits", change.edits(), out);
         }
 
         private TargetChange change(TargetId target, Lineage implied) throws IOException {
-Lineage lineage = implied;
+            Lineage lineage = implied;
             String model = "";
             String version = "";
             List<Edit> edits = List.of();
@@ -237,18 +239,19 @@ Lineage lineage = implied;
                     case "requested" -> requested = objects(this::edit);
                     case "shares" -> shares = ImmutableMap.copyOf(objects(this::share));
                     case "lineage" -> lineage = Lineage.parse(in.getText());
-case "migrated" -> migrated = migrated();
+                    case "migrated" -> migrated = migrated();
                     default -> in.skipChildren();
                 }
             }
             Revision revision = committed.revisions().getOrDefault(target, Revision.NONE);
             return new TargetChange(
-                    new ModelId(model, version),
-                    revision,
-                    edits,
-                    Optional.ofNullable(migrated),
-                    Optional.ofNullable(requested),
-                    shares).with(lineage);
+                            new ModelId(model, version),
+                            revision,
+                            edits,
+                            Optional.ofNullable(migrated),
+                            Optional.ofNullable(requested),
+                            shares)
+                    .with(lineage);
         }
 
         private Map.Entry<String, Boolean> share() throws IOException {

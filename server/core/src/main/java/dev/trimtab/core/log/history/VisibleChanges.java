@@ -69,7 +69,8 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
                 change.migrated().map(one -> one.seenBy(decision).with(seen.apply(one.edits()), one.isWhole())),
                 change.requested().filter(_ -> showsRendered).map(seen),
                 Map.of(),
-                Map.copyOf(Maps.filterKeys(change.ownedLists(), decision::allows)), change.lineage());
+                Map.copyOf(Maps.filterKeys(change.ownedLists(), decision::allows)),
+                change.lineage());
     }
 
     /** Nobody can say any more what was secret in it. */

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.services;
 
-import dev.trimtab.core.transaction.TestServer;
 import static dev.trimtab.feature.services.Lab.ADMIN;
 import static dev.trimtab.feature.services.Lab.ALICE;
 import static dev.trimtab.feature.services.Lab.GREG;
@@ -25,6 +24,7 @@ import dev.trimtab.core.runtime.controller.Supervisor;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.catalog.TargetCatalog;
 import dev.trimtab.core.transaction.RevisionMarks;
+import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;

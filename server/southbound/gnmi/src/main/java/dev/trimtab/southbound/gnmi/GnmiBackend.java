@@ -36,6 +36,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.ReportListener;
+import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.state.Observation;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -77,7 +78,7 @@ final class GnmiBackend implements Backend {
     private final boolean isEmbeddedAdapter;
     private volatile long sessionWithoutArbitration = -1;
     private volatile Features features = Features.NONE;
-    private volatile boolean inspects;
+    private volatile AdapterFeatures announced = AdapterFeatures.getDefaultInstance();
     private volatile Set<Path> actions = Set.of();
     private volatile @Nullable Capabilities capabilities;
 
@@ -221,6 +222,8 @@ final class GnmiBackend implements Backend {
                     .setUndo(marks.isUndo())
                     .setUnconfirmed(marks.isUnconfirmed())
                     .setRevision(marks.revision())
+                    .addAllDeleted(marks.deleted().stream().map(Path::toString).toList())
+                    .setReportsDrift(marks.reportsDrift())
                     .build()));
         }
         if (withTerm) {
@@ -320,9 +323,7 @@ final class GnmiBackend implements Backend {
                             told.getDefersEffects(),
                             told.getDeliveries()))
                     .orElse(Features.NONE);
-            inspects = SetExtension.features(answer.getExtensionList())
-                    .filter(AdapterFeatures::getInspect)
-                    .isPresent();
+            announced = SetExtension.features(answer.getExtensionList()).orElse(AdapterFeatures.getDefaultInstance());
             actions = GnmiActions.offered(answer);
             return answer.getSupportedModelsList().stream()
                     .map(model -> new Module(model.getName(), model.getVersion()))
@@ -349,7 +350,16 @@ final class GnmiBackend implements Backend {
 
     @Override
     public Optional<Inspection> inspection() {
-        return inspects ? Optional.of(new GnmiInspection(target, connection)) : Optional.empty();
+        return announced.getInspect()
+                ? Optional.of(new GnmiInspection(target, connection, announced))
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<Systems> systems() {
+        return announced.getInspect() || announced.getObserve()
+                ? Optional.of(new GnmiInspection(target, connection, announced))
+                : Optional.empty();
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
 import dev.trimtab.proto.gnmi.GetRequest;
 import dev.trimtab.proto.gnmi.gNMIGrpc;
+import dev.trimtab.proto.v1.AdapterFeatures;
 import dev.trimtab.proto.v1.InspectRequest;
 import dev.trimtab.proto.v1.InspectRequest.Purpose;
 import dev.trimtab.proto.v1.InspectResponse;
@@ -13,6 +14,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.Inspection.Discovery;
+import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Difference;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -23,21 +25,41 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Asks an adapter about its systems, in the extension of a Get. */
-final class GnmiInspection implements Inspection {
+final class GnmiInspection implements Inspection, Systems {
     /** The adapter reads all that a system has. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final TargetId target;
     private final GnmiConnection connection;
+    private final AdapterFeatures features;
 
-    GnmiInspection(TargetId target, GnmiConnection connection) {
+    GnmiInspection(TargetId target, GnmiConnection connection, AdapterFeatures features) {
+        this.features = features;
         this.target = target;
         this.connection = connection;
     }
 
+    /** An inspector's answer is preferred: it is in the terms of the model, so it can be adopted. */
     @Override
-    public List<Difference> drift() throws BackendRefusedException, BackendUnavailableException {
-        return ask(Purpose.PURPOSE_DRIFT, "").getDifferencesList().stream()
+    public List<Difference> observe(String configuration) throws BackendRefusedException, BackendUnavailableException {
+        if (configuration.isEmpty() && features.getInspect()) {
+            return differences(Purpose.PURPOSE_DRIFT, "");
+        }
+        if (!features.getObserve()) {
+            throw new BackendRefusedException(
+                    "this adapter cannot compare its systems before it has got the configuration");
+        }
+        return differences(Purpose.PURPOSE_OBSERVE, configuration);
+    }
+
+    @Override
+    public List<Difference> takeCorrections() throws BackendRefusedException, BackendUnavailableException {
+        return features.getObserve() ? differences(Purpose.PURPOSE_CORRECTIONS, "") : List.of();
+    }
+
+    private List<Difference> differences(Purpose purpose, String configuration)
+            throws BackendRefusedException, BackendUnavailableException {
+        return ask(purpose, configuration).getDifferencesList().stream()
                 .map(one -> new Difference(Path.parse(one.getPath()), one.getFound(), one.getIntended()))
                 .toList();
     }

@@ -118,8 +118,10 @@ final class Datastores {
     Optional<String> tryOut(XmlData codec, BackendChange change)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException {
         Optional<String> harm = profile.unsafeValidation();
-if (harm.isPresent()) { throw new BackendRefusedException(harm.get()); }
-if (!turn.tryLock(TURN_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        if (harm.isPresent()) {
+            throw new BackendRefusedException(harm.get());
+        }
+        if (!turn.tryLock(TURN_WAIT_SECONDS, TimeUnit.SECONDS)) {
             throw new BackendUnavailableException("the device is busy with another change");
         }
         try {

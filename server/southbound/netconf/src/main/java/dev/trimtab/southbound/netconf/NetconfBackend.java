@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.netconf;
 
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.trimtab.core.port.action.ActionCall;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One target's device behind a connection. */
@@ -173,7 +173,10 @@ final class NetconfBackend implements Backend {
     @Override
     public List<SystemPreview> preview(BackendChange change)
             throws BackendRefusedException, BackendUnavailableException {
-        if (Stream.concat(change.replacements().stream().map(BackendChange.Replacement::json), change.updates().stream().map(BackendChange.Update::json)).anyMatch(json -> new String(json, UTF_8).contains(Mask.JSON))) {
+        if (Stream.concat(
+                        change.replacements().stream().map(BackendChange.Replacement::json),
+                        change.updates().stream().map(BackendChange.Update::json))
+                .anyMatch(json -> new String(json, UTF_8).contains(Mask.JSON))) {
             throw new BackendRefusedException("the change has secrets that a dry run does not show");
         }
         try {

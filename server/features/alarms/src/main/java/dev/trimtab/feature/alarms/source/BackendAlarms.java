@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms.source;
 
-import dev.trimtab.southbound.state.Cause;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimap;
@@ -18,6 +17,7 @@ import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.state.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -78,7 +78,9 @@ public final class BackendAlarms implements AlarmSource {
         String cause = state.text("cause");
         return state.text("sync").equals("in-sync")
                 || (state.text("sync").equals("not-verified")
-                        && (cause.isEmpty() || cause.equals(Cause.UNREADABLE.word()) || cause.equals(Cause.NOT_SHOWN.word())));
+                        && (cause.isEmpty()
+                                || cause.equals(Cause.UNREADABLE.word())
+                                || cause.equals(Cause.NOT_SHOWN.word())));
     }
 
     @Override

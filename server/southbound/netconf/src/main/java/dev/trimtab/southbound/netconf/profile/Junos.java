@@ -55,9 +55,12 @@ record Junos(boolean isNative) implements Profile {
     }
 
     @Override
-public Optional<String> unsafeValidation() { return Optional.of("the device has not validated it. On Junos a validation confirms a colleague's 'commit confirmed', and so will this commit"); }
+    public Optional<String> unsafeValidation() {
+        return Optional.of(
+                "the device has not validated it. On Junos a validation confirms a colleague's 'commit confirmed', and so will this commit");
+    }
 
-/** It has no {@code remove}, and a value in the deletion of a leaf is a syntax error. */
+    /** It has no {@code remove}, and a value in the deletion of a leaf is a syntax error. */
     @Override
     public EditStyle style(EditStyle usual) {
         return new EditStyle(EditStyle.Removal.DELETE_EMPTY, EditStyle.Hidden.NOWHERE, usual.move());

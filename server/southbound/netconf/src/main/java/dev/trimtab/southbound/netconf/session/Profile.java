@@ -37,9 +37,11 @@ public interface Profile {
     }
 
     /** Why a dry run must not have the device validate; empty if it may. */
-default Optional<String> unsafeValidation() { return Optional.empty(); }
+    default Optional<String> unsafeValidation() {
+        return Optional.empty();
+    }
 
-/** Why a confirmed commit cannot be cancelled safely; empty if it can. */
+    /** Why a confirmed commit cannot be cancelled safely; empty if it can. */
     default Optional<String> unsafeCancel(NetconfSession session) {
         return Optional.empty();
     }

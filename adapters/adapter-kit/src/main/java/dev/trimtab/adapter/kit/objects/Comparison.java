@@ -1,0 +1,105 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.base.Ascii;
+import com.google.common.collect.Lists;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.model.Path;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares objects with what their system holds. Changes neither the system nor the ledger. */
+record Comparison(SystemClient client) {
+    private static final int MEMBERS_MAX = 10;
+    private static final int CHARACTERS_MAX = 300;
+
+    /** The readable ones among the objects of an endpoint that differ. */
+    List<Inspector.Difference> of(URI endpoint, List<WantedObject> objects) throws BackendException {
+        Map<ObjectKey, WantedObject> byKey = new LinkedHashMap<>();
+        objects.forEach(object -> byKey.put(object.key(), object));
+        List<Inspector.Difference> differences = new ArrayList<>();
+        for (List<ObjectKey> keys : reads(byKey.keySet())) {
+            Map<ObjectKey, JsonNode> held = client.read(endpoint, keys);
+            keys.forEach(key ->
+                    of(Objects.requireNonNull(byKey.get(key)), held.get(key)).ifPresent(differences::add));
+        }
+        return differences;
+    }
+
+    /** Splits the readable ones among these objects into requests. Those of a bulk writer are read together. */
+    List<List<ObjectKey>> reads(Collection<ObjectKey> keys) {
+        ObjectKind bulk = client.bulkWriter().map(BulkWriter::kind).orElse(null);
+        List<List<ObjectKey>> reads = new ArrayList<>(Lists.partition(
+                keys.stream()
+                        .filter(key -> key.kind().isReadable() && !key.kind().equals(bulk))
+                        .toList(),
+                client.readsAtOnce()));
+        reads.add(keys.stream().filter(key -> key.kind().equals(bulk)).toList());
+        reads.removeIf(List::isEmpty);
+        return reads;
+    }
+
+    /** @param held null if the system lacks the object */
+    Optional<Inspector.Difference> of(WantedObject object, @Nullable JsonNode held) {
+        ObjectKey key = object.key();
+        if (held == null) {
+            return Optional.of(difference(object.origin(), "no " + key, key.toString()));
+        }
+        if (client.isHeld(object.body(), held)) {
+            return Optional.empty();
+        }
+        List<JsonPointer> members = members(JsonPointer.empty(), object.body(), held)
+                .limit(MEMBERS_MAX)
+                .toList();
+        if (client.hasSecrets(key.kind()) || members.isEmpty()) {
+            return Optional.of(difference(
+                    object.origin(),
+                    key + " with other values" + (members.isEmpty() ? "" : " at " + members),
+                    "as configured"));
+        }
+        return Optional.of(
+                difference(object.origin(), key + " with " + values(members, held), values(members, object.body())));
+    }
+
+    static Inspector.Difference difference(Path node, String found, String intended) {
+        return new Inspector.Difference(node, new TextNode(found), new TextNode(intended));
+    }
+
+    private static Stream<JsonPointer> members(JsonPointer at, JsonNode sent, JsonNode held) {
+        if (sent.has(ObjectKey.REFERENCE) || Holding.isHeld(sent, held)) {
+            return Stream.empty();
+        }
+        if (sent.isArray() && sent.size() == held.size()) {
+            return IntStream.range(0, sent.size())
+                    .boxed()
+                    .flatMap(i -> members(at.appendIndex(i), sent.path(i), held.path(i)));
+        }
+        return sent.isObject() && held.isObject()
+                ? sent.propertyStream()
+                        .flatMap(member -> members(
+                                at.appendProperty(member.getKey()), member.getValue(), held.path(member.getKey())))
+                : Stream.of(at);
+    }
+
+    private static String values(List<JsonPointer> members, JsonNode body) {
+        return members.stream()
+                .map(member -> member + " = "
+                        + (body.at(member).isMissingNode()
+                                ? "nothing"
+                                : Ascii.truncate(body.at(member).toString().replace('"', '\''), CHARACTERS_MAX, "...")))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,85 @@
+package dev.trimtab.adapter.kit.objects;
+
+import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.Storage;
+import dev.trimtab.model.TargetId;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Which drift may be corrected, and which has been. The policy is stored, since checks begin before the server's first Set. Thread-safe. */
+final class DriftPolicy {
+    private static final String REPORTS = "reports-drift/";
+    private static final int CORRECTIONS_MAX = 1000;
+
+    private final Storage storage;
+    private final Set<String> reporting = ConcurrentHashMap.newKeySet();
+    private final Set<ObjectKey> requested = ConcurrentHashMap.newKeySet();
+    private final Map<ObjectKey, Inspector.Difference> found = new HashMap<>();
+    private final Map<TargetId, Set<Inspector.Difference>> corrected = new HashMap<>();
+
+    DriftPolicy(Storage storage) throws IOException {
+        this.storage = storage;
+        reporting.addAll(storage.read(REPORTS).keySet());
+    }
+
+    /** One thread at a time for each target. */
+    void set(TargetId target, boolean reports) throws BackendUnavailableException {
+        if (reports != corrects(target)) {
+            return;
+        }
+        String key = REPORTS + target;
+        try {
+            storage.write(Collections.singletonMap(key, reports ? "" : null));
+        } catch (IOException e) {
+            throw new BackendUnavailableException("the drift policy cannot be stored: " + e.getMessage());
+        }
+        if (reports) {
+            reporting.add(key);
+        } else {
+            reporting.remove(key);
+        }
+    }
+
+    boolean corrects(TargetId target) {
+        return !reporting.contains(REPORTS + target);
+    }
+
+    boolean corrects(TargetId target, ObjectKey key) {
+        return corrects(target) || requested.contains(key);
+    }
+
+    /**
+     * An object has drifted. Returns whether it is to be sent again.
+     *
+     * @param isRequested whether the server asks for the correction, and so writes it to the audit log itself
+     */
+    synchronized boolean noteDrift(
+            TargetId target, ObjectKey key, Inspector.Difference difference, boolean isRequested) {
+        if (isRequested) {
+            requested.add(key);
+        } else if (corrects(target)) {
+            found.put(key, difference);
+        }
+        return corrects(target, key);
+    }
+
+    synchronized void noteWritten(TargetId target, ObjectKey key) {
+        requested.remove(key);
+        Inspector.Difference difference = found.remove(key);
+        if (difference != null && corrected.getOrDefault(target, Set.of()).size() < CORRECTIONS_MAX) {
+            corrected.computeIfAbsent(target, _ -> new LinkedHashSet<>()).add(difference);
+        }
+    }
+
+    synchronized List<Inspector.Difference> takeCorrections(TargetId target) {
+        return List.copyOf(Objects.requireNonNullElse(corrected.remove(target), Set.of()));
+    }
+}

@@ -1,0 +1,75 @@
+package dev.trimtab.adapter.kit.objects;
+
+import com.google.common.collect.Sets;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.adapter.kit.Inspector;
+import dev.trimtab.adapter.kit.Observer;
+import dev.trimtab.model.TargetId;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Observes any client's systems through its reads. An object that the configuration lacks differs if a change would delete it.
+ *
+ * @param isConfigured whether the client has had a configuration of a target since the start
+ */
+record ObjectsObserver(
+        SystemClient client,
+        Ledgers ledgers,
+        AllowedHosts hosts,
+        DriftPolicy policy,
+        Function<TargetId, Translator> translators,
+        Predicate<TargetId> isConfigured)
+        implements Observer {
+    @Override
+    public List<Inspector.Difference> observe(TargetId target, Configuration configuration) throws BackendException {
+        Optional<String> unverifiable = client.unverifiable();
+        if (unverifiable.isPresent()) {
+            throw new BackendRefusedException(unverifiable.get());
+        }
+        if (!isConfigured.test(target)) {
+            client.forTarget(target).configure(ConfigNode.root(configuration.json()));
+        }
+        Map<URI, SystemContent> wanted = translators.apply(target).preview(configuration.json());
+        List<Inspector.Difference> differences = new ArrayList<>();
+        for (URI system :
+                new TreeSet<>(Sets.union(wanted.keySet(), ledgers.of(target).presentSystems()))) {
+            differences.addAll(observe(target, system, wanted.getOrDefault(system, SystemContent.NOTHING)));
+        }
+        return differences;
+    }
+
+    private List<Inspector.Difference> observe(TargetId target, URI system, SystemContent content)
+            throws BackendException {
+        BackendRefusedException refusal = content.refusal();
+        if (refusal != null) {
+            throw refusal;
+        }
+        List<Inspector.Difference> differences = new ArrayList<>();
+        Map<URI, List<WantedObject>> endpoints = content.objects().stream()
+                .collect(Collectors.groupingBy(object -> object.key().endpoint()));
+        for (var endpoint : endpoints.entrySet()) {
+            hosts.require(target, endpoint.getKey());
+            differences.addAll(new Comparison(client.forTarget(target)).of(endpoint.getKey(), endpoint.getValue()));
+        }
+        ledgers.of(target)
+                .dropped(system, content.objects())
+                .forEach(object -> differences.add(
+                        Comparison.difference(object.origin(), object.key().toString(), "nothing")));
+        return differences;
+    }
+
+    @Override
+    public List<Inspector.Difference> takeCorrections(TargetId target) {
+        return policy.takeCorrections(target);
+    }
+}

@@ -1,0 +1,20 @@
+package dev.trimtab.southbound.backend;
+
+import java.util.List;
+
+/** The systems behind an adapter. No call writes to them; any thread may ask. Source: ADR 130. */
+public interface Systems {
+    /**
+     * Where they differ from a configuration.
+     *
+     * @param configuration as JSON; empty for the one that the adapter confirmed last
+     */
+    List<Inspection.Difference> observe(String configuration)
+            throws BackendRefusedException, BackendUnavailableException;
+
+    /** The drift that the adapter has corrected by itself since the last call. */
+    List<Inspection.Difference> takeCorrections() throws BackendRefusedException, BackendUnavailableException;
+
+    /** Makes the next Set correct the drift. */
+    void prepareCorrection() throws BackendRefusedException, BackendUnavailableException;
+}
