@@ -141,6 +141,7 @@ nav:
       - ARCHITECTURE.md
       - reference/decisions.md
       - contributing/run-the-tests.md
+      - contributing/delivery.md
       - contributing/add-a-feature.md
       - contributing/add-an-endpoint.md
       - contributing/add-a-page.md

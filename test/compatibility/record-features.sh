@@ -10,7 +10,7 @@ add_features() {
     add_request
     add_acknowledged_alarm
     add_netconf_device
-    [ "$format" -lt 6 ] || add_import
+    [ "$format" -lt 6 ] || { add_import; add_saved_values; add_running_rollout; add_subscriber; }
     # These two end by themselves, so they come last: the server is killed before that.
     trimtab authority --target office '/net/vlan[id=800]' --override 2m --reason 'an incident'
     trimtab set --target office '/net/vlan[id=800]/name' 'by hand'
@@ -101,3 +101,41 @@ add_import() {
         \"connection\": {\"protocol\": \"netconf\", \"address\": \"$backend_host\", \"port\": 19830, \"credentials\": \"radio\", \"drift\": \"report\"}}"
     trimtab import imported --wait
 }
+
+# The device has its own name for a VLAN that a service writes.
+add_saved_values() {
+    trimtab set --target system '/system/targets/target[name=office]/connection' "{\"address\": \"$backend_host\", \"port\": 19339, \"tls\": false}"
+    trimtab set --target office /net/note connected --wait 60
+    trimtab set --target acme-guest-net '/guest-net[name=cellar]' '{"vlan": 860}' --wait 60
+}
+
+# Its first wave waits for a person.
+add_running_rollout() {
+    local name
+    for name in east west; do
+        add_target $name "{\"model\": \"net\", \"version\": \"1.0.0\", \"label\": [{\"name\": \"ring\", \"value\": \"$name\"}]}"
+    done
+    trimtab set --target system '/system/rollouts/policy[name=gated]' '{"wave": [{"name": "east", "selector": "ring=east"}], "soak-time": 0, "gate": {"approval": {"role": "operator"}}}'
+    trimtab set -l ring /net/note 'rolled out' --rollout=gated --detach --yes
+    await api /net/v1.0.x/east/net/note
+}
+
+add_subscriber() {
+    local database=$backend_host:19017
+    add_target campus "{\"model\": \"aether\", \"version\": \"2.1.0\", \"connection\": {\"adapter\": \"open5gs\"},
+        \"adapter-access\": {\"host\": [\"$database\"]}}"
+    trimtab set --target campus / "$(sed "s/DATABASE/$database/" "$here/input/campus.json")" --wait 60 --comment 'the first subscriber'
+}
+
+# The backup is restored with --hold, and its server runs until it holds an adapter.
+add_hold() {
+    mkdir held
+    printf '%s\n' "data = $PWD/held/data" "data-key = $PWD/data.key" 'gnmi-port = 0' 'rest-port = 19080' > "$work/held"
+    trimtab restore backup.zip --hold --config "$work/held"
+    "$release/trimtab" up --config "$work/held" > "$work/held.log" 2>&1 &
+    await is_held
+    kill $!
+    wait $! || true
+}
+
+is_held() { api /api/v1/targets/mine | grep '"held"'; }

@@ -4,7 +4,7 @@
 #   test/compatibility/record.sh CHECKOUT NUMBER
 #
 # Writes src/test/resources/releases/COMMIT/ beside this script. NUMBER chooses the addresses in the recording: take one that the class
-# Release does not have yet. It needs JAVA_HOME, curl, jq, openssl, a build of this checkout, and buf and netconfd in its .tools.
+# Release does not have yet. It needs JAVA_HOME, curl, jq, openssl, a build of this checkout, and buf, mongod and netconfd in its .tools.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 home=$here/../..
@@ -35,7 +35,7 @@ start_server() {
 }
 
 start_backends() {
-    "$JAVA_HOME/bin/java" -cp "$home/test/fixtures/target/trimtab-demo.jar" "$here/Backends.java" "$home" "$work" "$backend_host" > "$work/backends.log" &
+    "$JAVA_HOME/bin/java" "-Dtrimtab.home=$home" -cp "$here/target/test-classes:$(<"$here/target/test-class-path")" "$here/Backends.java" "$home" "$work" "$backend_host" > "$work/backends.log" &
     "$release/trimtab" sd-core --listen "$backend_host:19400" --data adapter > "$work/adapter.log" 2>&1 &
     adapter=$!
     await grep 'backends are ready' "$work/backends.log"
@@ -134,6 +134,7 @@ done
 [ -z "$has_features" ] || check_deadlines
 kill -9 "$server" "$adapter"
 [ "$format" -lt 3 ] || add_member
+[ "$format" -lt 6 ] || add_hold
 rm -rf plugins
 "$JAVA_HOME/bin/jar" -cMf "$out/stored.zip" .
 

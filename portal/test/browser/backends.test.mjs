@@ -43,8 +43,8 @@ describe('a device that runs already', () => {
     await page.getByRole('button', { name: 'Look what it has' }).click();
     await page.getByText('Found: system.').waitFor();
     await portal.picture(page, 'a device that runs already');
-    await page.getByRole('button', { name: 'Add to changes' }).click();
-    await commit(page);
+    await page.getByRole('button', { name: 'Import it' }).click();
+    await page.waitForURL(url => !url.pathname.endsWith('/backend'));
     const { hostname } = await portal.request('GET', '/api/v1/targets/switch/data?path=/system');
     assert.equal(hostname, 'old-name');
   });

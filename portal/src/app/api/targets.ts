@@ -23,6 +23,7 @@ export type Remark = components['schemas']['Remark'];
 export interface Found {
   configuration: unknown;
   foreign: { path: string; message: string }[];
+  deleted?: string[];
 }
 
 /** The target whose configuration is the server's own. */
@@ -97,6 +98,11 @@ export class Targets {
   /** What the backend has configured, and what of it the model does not know. */
   found(name: string, signal?: AbortSignal): Promise<Found> {
     return this.http.get(url('/api/v1/targets/{target}/import', { target: name }), undefined, signal);
+  }
+
+  /** Makes what the backend has the configuration. Nothing is sent to it, also at an undo. */
+  async import(name: string): Promise<void> {
+    await this.http.post(url('/api/v1/targets/{target}/import', { target: name }));
   }
 
   /** Gives the backend its configuration again. */

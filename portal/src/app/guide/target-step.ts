@@ -115,7 +115,7 @@ export class TargetStep {
 
   private async add(name: string): Promise<void> {
     const [{ model, version }, adapter] = [this.model(), this.chosen()];
-    const value = { model, version, ...(adapter ? { connection: { adapter } } : {}) };
+    const value = { model, version, ...(adapter ? { connection: { adapter, drift: 'report' } } : {}) };
     await this.attempt.run(async () => {
       await this.targets.requireFree(name);
       await this.basket.add([{ operation: 'create', target: SYSTEM, path: formatPath(entryOf(TARGETS, ['name'], { name })), value }]);

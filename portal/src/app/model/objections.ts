@@ -31,7 +31,7 @@ const HEADINGS: Record<string, string | undefined> = {
   'divert ownership': 'This goes to a branch in Git, and takes effect when that is merged',
 };
 
-export function headingOf({ outcome, check, detail }: Objection): string {
-  if (check === 'ownership' && /^(a )?service instance /.test(detail)) return 'This has to be changed in its service';
+export function headingOf({ outcome, check, cause }: Objection): string {
+  if (cause === 'service') return 'This has to be changed in its service';
   return HEADINGS[`${outcome} ${check}`] ?? (outcome === 'deny' ? 'The server would refuse this' : 'This goes to reviewers first');
 }

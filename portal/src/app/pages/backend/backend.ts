@@ -21,6 +21,7 @@ import { remarksAbout } from '../../ui/accounting';
 import { RemarksCard } from '../../ui/remarks-card';
 import { renewal } from '../../ui/renewal';
 import { Sync } from '../../ui/sync';
+import { Corrections } from './corrections';
 
 const WORDS: Record<NonNullable<SystemState['status']>, { tone: Tone; text: string }> = {
   'in-sync': { tone: 'good', text: 'has everything' },
@@ -51,7 +52,7 @@ const CONSEQUENCES: Record<string, string> = {
 /** How the backend of a target is, each system behind it, and what it has that differs from its configuration. */
 @Component({
   selector: 'tt-backend',
-  imports: [Ago, Crumbs, EditsTable, Empty, JsonPipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync],
+  imports: [Ago, Corrections, Crumbs, EditsTable, Empty, JsonPipe, Pill, ProblemNote, RemarksCard, RouterLink, Sync],
   templateUrl: './backend.html',
   styles: `
     .card, tt-problem { margin-top: 16px; }
@@ -130,10 +131,10 @@ export class BackendPage {
   }
 
   /** All that the backend has, as the configuration of the target. */
-  protected import(found: Found): Promise<boolean> {
+  protected import(): Promise<boolean> {
     return this.attempt.run(async () => {
-      await this.basket.add([{ operation: 'replace', target: this.target(), path: '/', value: found.configuration }]);
-      await this.router.navigate(['/changes']);
+      await this.api.import(this.target());
+      await this.router.navigate(['/targets', this.target()]);
     });
   }
 

@@ -34,6 +34,7 @@ import { ObjectionNote } from './objection-note';
 export class ChangesPage {
   private readonly router = inject(Router);
   private readonly approvals = inject(Approvals);
+  protected readonly lacksPreview = (previews: { outcome: string }[] = []): boolean => previews.some(({ outcome }) => outcome === 'unknown');
   protected readonly basket = inject(Basket);
 
   protected readonly comment = signal('');

@@ -128,8 +128,8 @@ export class NewTarget {
 function creating({ name, model, description, adapter, hosts, address, port, tls, credentials, exclusive }: Answers): Operation {
   const [kind, version] = model.split(' ');
   const path = formatPath([...['system', 'targets'].map(step => ({ name: step, keys: {} })), { name: 'target', keys: { name } }]);
-  const connection = { address, port: Number(port), tls, exclusive, ...(tls && credentials ? { credentials } : {}) };
+  const connection = { address, port: Number(port), tls, exclusive, drift: 'report', ...(tls && credentials ? { credentials } : {}) };
   const host = hosts.split(/[\s,]+/).filter(Boolean);
-  const backend = adapter ? { connection: { adapter }, ...(host.length ? { 'adapter-access': { host } } : {}) } : address ? { connection } : {};
+  const backend = adapter ? { connection: { adapter, drift: 'report' }, ...(host.length ? { 'adapter-access': { host } } : {}) } : address ? { connection } : {};
   return { operation: 'create', target: SYSTEM, path, value: { model: kind, version, ...(description ? { description } : {}), ...backend } };
 }

@@ -39,7 +39,8 @@ export class TargetsFromFile {
     const file = data.get('file') as File;
     const named = ['credentials', 'protocol', 'port', 'profile'].filter(text).map(name => `${name}=${text(name)}`);
     const model = text('model') || (text('version') && `version=${text('version')}`);
-    const defaults = [model, ...named, text('defaults')].filter(Boolean).join(',');
+    const drift = /(^|,)\s*drift=/.test(text('defaults')) ? '' : 'drift=report';
+    const defaults = [model, ...named, drift, text('defaults')].filter(Boolean).join(',');
     const flags = Object.fromEntries(FLAGS.map(name => [name, data.has(name)]));
     this.order.set(
       file.name ? { file, query: { defaults, columns: text('columns'), sheet: text('sheet') || undefined, ...flags } } : undefined,

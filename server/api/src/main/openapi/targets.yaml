@@ -801,7 +801,7 @@ components:
               name: {type: string}
               known: {type: boolean, description: Whether it could be compared.}
               differences: {type: integer, description: How many of the `edits` are about it.}
-              reason: {type: string, description: 'Why it could not be compared, or not all of it.'}
+              reason: {type: string, description: 'Why it could not be compared.'}
     BackendOutcomes:
       type: object
       required: [targets, total]

@@ -209,6 +209,7 @@ components:
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
         special: {$ref: '#/components/schemas/SpecialFiles'}
         prune: {type: boolean, default: false, description: Whether values that are not in the files are deleted.}
+        revert: {type: boolean, default: false, description: 'Whether the files take an earlier change back. Backends then treat it as an undo.'}
     Plan:
       type: object
       required: [changed, targets, keptCount, kept, digest, revisions]
@@ -236,6 +237,7 @@ components:
         files: {type: object, additionalProperties: {type: string}, description: 'The text of each file by its path, which begins with its target.'}
         special: {$ref: '#/components/schemas/SpecialFiles'}
         prune: {type: boolean, default: false}
+        revert: {type: boolean, default: false}
         digest: {type: string}
         revisions: {type: object, additionalProperties: {type: integer, format: int64}}
     Repositories:

@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Problem(String type, int status, String title, String detail) {
     static final String STANDARD = "https://serverlessworkflow.io/spec/1.0.0/errors/";
+
+    /** The status of a cancellation by a person. */
+    public static final int CANCELLED = 499;
+
     private static final int DETAIL_MAX = 1000;
 
     public Problem {

@@ -198,6 +198,9 @@ public final class ImportCommand implements Callable<Integer> {
             throw new WrongInputException("--model is the name and the version, such as openconfig/1.0.0");
         }
         ObjectNode connection = Json.object().put("address", address);
+        if (terminal.isInteractive()) {
+            connection.put("drift", "report");
+        }
         if (netconf) {
             connection.put("protocol", "netconf").put("port", DeviceAddress.PORT);
         }

@@ -181,12 +181,9 @@ public final class TargetCommands {
     private static List<String> differences(DriftDto drift, String target) {
         var lines = new Lines();
         drift.backendsOrEmpty().stream()
-                .filter(one -> !one.known() || one.reason() != null)
-                .forEach(one -> lines.add(
-                        "backend {} is not {}compared: {}",
-                        one.name(),
-                        one.known() ? "fully " : "",
-                        one.reasonOr("see its state")));
+                .filter(one -> !one.known())
+                .forEach(one -> lines.add("backend {} is not compared: {}", one.name(), one.reasonOr("see its state")));
+
         if (!drift.known()) {
             return lines.add("drift is not known now; see 'targets {}'", target).toList();
         }

@@ -39,7 +39,7 @@ final class TargetsAddCommand {
         named.put("profile", add.optionOf("--profile NAME", "their device profile, such as sr-linux", String.class));
         var others = add.repeatedOption(
                 "--default FIELD=VALUE",
-                "any other setting of new targets, such as drift=report or label:region=north");
+                "any other setting of new targets, such as drift=correct or label:region=north");
         var columns = add.repeatedOption(
                 "--column HEADING=FIELD",
                 "what a column means, such as 'OOB IP=address', Serial=label:serial or Rack=ignore");
@@ -53,6 +53,9 @@ final class TargetsAddCommand {
         add.runs(api -> {
             List<String> defaults = new ArrayList<>(others.get());
             named.forEach((field, value) -> value.get().ifPresent(text -> defaults.add(field + "=" + text)));
+            if (add.terminal().isInteractive() && defaults.stream().noneMatch(pair -> pair.matches("(.*,)?drift=.*"))) {
+                defaults.add("drift=report");
+            }
             var call = Call.of(FleetApi.ADD_TARGETS)
                     .filter("defaults", pairs(defaults))
                     .filter("columns", pairs(columns.get()))

@@ -147,6 +147,10 @@ final class BackendController implements Controller {
         return report.progress();
     }
 
+    boolean hasRefused() {
+        return report.hasRefused();
+    }
+
     boolean isConnected() {
         return report.isConnected();
     }

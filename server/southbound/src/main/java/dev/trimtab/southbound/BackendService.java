@@ -1,6 +1,7 @@
 package dev.trimtab.southbound;
 
 import com.google.common.collect.Sets;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
@@ -8,6 +9,7 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -22,6 +24,7 @@ import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -51,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 /** The users' operations on backends: wait for results, show and resolve drift, and import. Every edge calls it. Thread-safe. */
 public final class BackendService {
     private static final Duration RETRY = Duration.ofSeconds(2);
+    private static final Duration RETRY_POLL = Duration.ofMillis(50);
 
     private final Backends backends;
     private final ReadService reads;
@@ -134,7 +138,16 @@ public final class BackendService {
                 now.transaction(),
                 now.time(),
                 Map.of(now.target(), new TargetChange(now.model().id(), now.revision(), List.of())));
-        return await(last, wait, null).results().stream()
+        long end = System.nanoTime() + wait.toNanos();
+        Awaited awaited = await(last, wait, null);
+        // A refusal that is being retried may be out of date.
+        while (awaited.results().stream().anyMatch(one -> one.wasRefused() && !one.isIsolated())
+                && !backends.isRefusing(now.target())
+                && end - System.nanoTime() > 0) {
+            Uninterruptibles.sleepUninterruptibly(RETRY_POLL);
+            awaited = await(last, Duration.ofNanos(end - System.nanoTime()), null);
+        }
+        return awaited.results().stream()
                 .findFirst()
                 .map(result -> target.visibility().seesAllOf(Path.ROOT) ? result : result.saying(""))
                 .orElse(new TargetResult(
@@ -161,7 +174,20 @@ public final class BackendService {
      * The previews of a dry run from a target's adapters. Empty unless the principal may read the whole target: a preview cannot be cut by
      * paths.
      */
-    public List<BackendPreview> previews(Principal principal, TargetId target, TargetChange change, boolean isUndo) {
+    public List<BackendPreview> previews(
+            Principal principal, TargetId target, Map<TargetId, TargetChange> changes, boolean isUndo) {
+        TargetChange change = Objects.requireNonNull(changes.get(target));
+        TargetChange system = changes.get(TargetId.SYSTEM);
+        if (system != null
+                && !target.equals(TargetId.SYSTEM)
+                && !change.edits().isEmpty()
+                && !backends.drives(target)
+                && system.edits().stream().anyMatch(edit -> connects(edit, target))) {
+            return List.of(
+                    BackendPreview.unknown(
+                            new BackendId(target, BackendId.DEFAULT),
+                            "the backend is new, so it is not known what this overwrites there; add the target by itself first"));
+        }
         boolean seesAll = backends.drives(target)
                 && reads.find(principal, Action.READ, target)
                         .filter(visible -> visible.visibility().isUniform())
@@ -169,6 +195,18 @@ public final class BackendService {
         return seesAll && !(change.edits().isEmpty() && change.ownedLists().isEmpty())
                 ? backends.previews(target, isUndo && !change.lineage().isUndo() ? change.with(Lineage.UNDO) : change)
                 : List.of();
+    }
+
+    private static boolean connects(Edit edit, TargetId target) {
+        Path entry = Path.of(
+                new PathElement("system"),
+                new PathElement("targets"),
+                new PathElement("target", Map.of("name", target.value())));
+        return edit instanceof Edit.Put put
+                && Stream.of("connection", "backend")
+                        .anyMatch(node -> Nodes.isWithin(put.path(), entry.child(node))
+                                || (Nodes.isWithin(entry, put.path())
+                                        && put.json().contains(node + "\":")));
     }
 
     /** Compares each backend now, and changes nothing. A reason may name any place, so it is for readers of the whole target. */

@@ -26,6 +26,11 @@ public interface Backends {
     /** Whether there is a connection to each of its backends. */
     boolean reaches(TargetId target);
 
+    /** Whether one of its backends has refused the last Set, and is not being sent another. */
+    default boolean isRefusing(TargetId target) {
+        return true;
+    }
+
     /** Compares each of the target's backends with what it was given. Changes nothing. */
     List<Checked> drift(TargetId target);
 

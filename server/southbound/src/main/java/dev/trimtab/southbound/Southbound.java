@@ -288,6 +288,11 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
+    public boolean isRefusing(TargetId target) {
+        return controllers.of(target).stream().anyMatch(BackendController::hasRefused);
+    }
+
+    @Override
     public boolean reaches(TargetId target) {
         List<BackendController> all = controllers.of(target);
         return !all.isEmpty() && all.stream().allMatch(BackendController::isConnected);

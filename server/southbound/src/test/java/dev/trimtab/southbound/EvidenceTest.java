@@ -74,12 +74,12 @@ class EvidenceTest {
     }
 
     @Test
-    void newTargetWithAWrongPasswordIsNotVerifiedUntilThePasswordIsRight() {
+    void newTargetWithAWrongPasswordIsUnreachableUntilThePasswordIsRight() {
         prepare = backend -> backend.acceptCredentials(false);
 
         FakeBackend device = addEmpty("\"drift\":\"correct\"");
 
-        awaitState("not-verified", "wrong password");
+        awaitState("unreachable", "wrong password");
         device.acceptCredentials(true);
         awaitState("in-sync");
         assertThat(state()).doesNotContain("last-error");

@@ -334,7 +334,10 @@ class ReadBackTest {
         device().configure("/acl", "{\"rule\":[{\"id\":\"b\",\"action\":\"log\"},{\"id\":\"theirs\"},{\"id\":\"a\"}]}");
         String before = device().at("/acl");
 
-        await().atMost(LONG).until(() -> compare().edits().isEmpty());
+        await().atMost(LONG).until(() -> {
+            southbound.compare(ROUTER);
+            return compare().edits().isEmpty();
+        });
 
         assertThat(device().at("/acl")).isEqualTo(before);
         assertThat(server.json(ROUTER, "/acl", Content.CONFIG))
@@ -437,7 +440,7 @@ class ReadBackTest {
 
         assertThat(outcome(user("ann")))
                 .extracting(TargetResult::status, TargetResult::message)
-                .containsExactly(Status.NOT_VERIFIED, "");
+                .containsExactly(Status.NOT_VERIFIED, "the device has confirmed it, and could not be read back");
     }
 
     @Test
@@ -513,7 +516,7 @@ class ReadBackTest {
         assertThat(outcome(delete(ANN)).message()).isEmpty();
 
         assertThat(device().at(ANN)).isEmpty();
-        assertThat(server.store().records("devices/")).isEmpty();
+        assertThat(server.store().records("devices/router")).isEmpty();
     }
 
     @Test
@@ -544,7 +547,7 @@ class ReadBackTest {
         add("'drift':'report','read-back':" + readsBack);
         device().hidden.add("/login/user");
         TargetResult written = outcome(update(ANN, "{'password':'x','shell':'sh'}"));
-        assertThat(written.status()).isEqualTo(Status.APPLIED);
+        assertThat(written.status()).isEqualTo(readsBack ? Status.NOT_VERIFIED : Status.APPLIED);
         if (readsBack) {
             assertThat(written.message()).contains("does not show", ANN);
             assertThat(compare().edits()).isEmpty();

@@ -14,6 +14,7 @@ import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.drift.Corrections;
 import dev.trimtab.southbound.drift.DriftWatch;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.Mastership;
@@ -120,7 +121,8 @@ class RemovedTargetTest {
             new Reconciler(
                             parts,
                             drivers,
-                            new DriftWatch(parts, drivers, (_, _, _) -> {}, hold),
+                            new DriftWatch(
+                                    parts, drivers, (_, _, _) -> {}, hold, new Corrections(_ -> {}, TestServer.ADMIN)),
                             hold,
                             new Pacer(1, Duration.ofSeconds(1)).turn(),
                             _ -> {})

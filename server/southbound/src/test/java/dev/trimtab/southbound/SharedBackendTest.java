@@ -179,7 +179,7 @@ class SharedBackendTest {
         applied(update("/ports/port[name=p1]", port("p1", "\"mtu\":9000")));
         backend().conceal();
 
-        applied(delete("/ports/port[name=p1]"));
+        answered(TargetResult.Status.NOT_VERIFIED, delete("/ports/port[name=p1]"));
 
         assertThat(backend().told()).last().isEqualTo("-/ports/port[name=p1]/config/mtu");
     }
@@ -189,7 +189,7 @@ class SharedBackendTest {
         applied(update("/ports/port[name=p1]", port("p1", "\"mtu\":9000")));
         backend().denyEverything();
 
-        applied(delete("/ports/port[name=p1]"));
+        answered(TargetResult.Status.NOT_VERIFIED, delete("/ports/port[name=p1]"));
 
         assertThat(backend().told()).last().isEqualTo("-/ports/port[name=p1]/config/mtu");
     }
@@ -401,10 +401,14 @@ class SharedBackendTest {
     }
 
     private void applied(Operation... operations) throws InterruptedException {
+        answered(TargetResult.Status.APPLIED, operations);
+    }
+
+    private void answered(TargetResult.Status status, Operation... operations) throws InterruptedException {
         CommitResult result = server.commit(operations);
         assertThat(southbound.awaitResults(result.index(), result.revisions(), LONG))
                 .extracting(TargetResult::status)
-                .containsExactly(TargetResult.Status.APPLIED);
+                .containsExactly(status);
     }
 
     private static String port(String name, String config) {

@@ -179,7 +179,7 @@ class SouthboundTest {
 
     private List<BackendPreview> previews(PolicyDecision rights, TargetChange change) {
         return new BackendService(southbound, new ReadService(server.targets(), (_, _, _) -> rights), server.service())
-                .previews(TestServer.ADMIN, SHOP, change, false);
+                .previews(TestServer.ADMIN, SHOP, Map.of(SHOP, change), false);
     }
 
     @Test
@@ -321,6 +321,8 @@ class SouthboundTest {
     @Test
     void adapterIsRemindedOfWhatItConfirmedAndOfWhatItRefused() throws InterruptedException {
         backend().has(new Backend.Module("trimtab-adapter", ""));
+        backend().connect(7); // modules are asked for once in a session
+
         applied(update("/item[name=pen]/price", "1"));
         backend().failNext(new BackendRefusedException("too dear"));
         answers(update("/item[name=pen]/price", "2"));

@@ -32,6 +32,10 @@ final class SouthBench {
         if (isAsked.test("south.call.reports")) {
             show.accept(calls("south.call.reports", true));
         }
+        if (isAsked.test("south.exchanges")) {
+            IntStream.of(100, 10_000)
+                    .forEach(size -> show.accept(ExchangeBench.run(folder.resolve("south.exchanges." + size), size)));
+        }
         if (isAsked.test("south.restart")) {
             show.accept(restart("south.restart"));
         }

@@ -47,13 +47,13 @@ class LemmingTest {
         server = Program.startServer(folder);
         clients = new Clients(server);
         program.run("--models", folder.resolve("models").toString());
-        addTheModel(folder.resolve("models/yang"));
+        send("PUT", "/api/v1/models/openconfig/1.0.0", model(folder.resolve("models/yang")));
         send("POST", "/api/v1/targets", """
                 {"name": "leaf", "model": "openconfig", "version": "1.0.0",
                  "connection": {"address": "127.0.0.1", "port": %d, "tls": false}}""".formatted(device.port()));
     }
 
-    private static void addTheModel(Path folder) throws IOException {
+    static String model(Path folder) throws IOException {
         var model = new ObjectMapper().createObjectNode();
         model.putArray("preferred-module").add("openconfig-interfaces");
         var sources = model.putArray("source");
@@ -65,7 +65,7 @@ class LemmingTest {
                         .put("implemented", true);
             }
         }
-        send("PUT", "/api/v1/models/openconfig/1.0.0", model.toString());
+        return model.toString();
     }
 
     @AfterAll
@@ -139,11 +139,11 @@ class LemmingTest {
         return send("GET", TARGET, "").at("/state/sync").asText();
     }
 
-    private static String port(String name) {
+    static String port(String name) {
         return "/interfaces/interface[name=" + name + "]";
     }
 
-    private static String entry(String name, String leaf) {
+    static String entry(String name, String leaf) {
         return """
                 {"name":"%1$s","config":{"name":"%1$s","type":"iana-if-type:ethernetCsmacd",%2$s}}""".formatted(name, leaf);
     }

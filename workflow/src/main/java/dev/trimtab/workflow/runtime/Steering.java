@@ -144,7 +144,10 @@ public final class Steering {
 
     private static Problem cancelled(Principal principal, String reason) {
         return new Problem(
-                "about:blank", 499, "cancelled", "cancelled by " + principal.subject() + ": " + reason(reason));
+                "about:blank",
+                Problem.CANCELLED,
+                "cancelled",
+                "cancelled by " + principal.subject() + ": " + reason(reason));
     }
 
     private static String reason(String reason) {

@@ -423,6 +423,13 @@ public final class GitClient implements SystemClient {
                 });
     }
 
+    /** Never from the cache: a file that others have just pushed would pass for the adapter's own, and an undo would delete it. */
+    @Override
+    public Map<ObjectKey, JsonNode> find(URI at, List<WantedObject> objects) throws BackendException {
+        var _ = branch.fetch();
+        return SystemClient.super.find(at, objects);
+    }
+
     @Override
     public boolean isHeld(JsonNode sent, JsonNode held) {
         String present = held.path(TEXT).asText();

@@ -2,6 +2,7 @@ package dev.trimtab.adapter.git;
 
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.contract.DeliveryContract;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.contract.Subject;
 import dev.trimtab.adapter.kit.fake.FakeContext;
@@ -30,6 +31,18 @@ class GitOwnershipTest {
                         .option("poll-seconds", "1");
                 OwnershipContract.check(new Shelves(origin), context, seed, 2);
             }
+        }
+    }
+
+    @Test
+    void keepsTheRulesOfDelivery(@TempDir java.nio.file.Path folder) throws Exception {
+        try (var origin = new Origin(folder)) {
+            origin.push("README", "theirs");
+            DeliveryContract.check(
+                    new Shelves(origin),
+                    new FakeContext(Shop.MODEL, folder)
+                            .option("repository", origin.path())
+                            .option("poll-seconds", "1"));
         }
     }
 

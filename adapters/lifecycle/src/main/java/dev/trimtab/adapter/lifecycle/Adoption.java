@@ -65,8 +65,15 @@ final class Adoption {
                 + String.join(", and ", steps));
     }
 
+    String preview() {
+        return summary()
+                + (running.isOf(wanted)
+                        ? ""
+                        : " An undo leaves the release installed, and does not bring back what runs now.");
+    }
+
     /** What runs, and what the model would replace. */
-    String summary() {
+    private String summary() {
         List<String> changes = new ArrayList<>();
         if (!wanted.hasVersion(running.version())) {
             changes.add((isDowngrade() ? "downgrade" : "upgrade") + " it to " + wanted.version());

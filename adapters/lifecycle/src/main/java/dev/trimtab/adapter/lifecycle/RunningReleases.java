@@ -107,7 +107,7 @@ record RunningReleases(Shared shared) {
                     List.of(cluster, id),
                     refusal.isPresent()
                             ? "leave " + ReleaseSpec.title(id) + " as it is: " + refusal.get()
-                            : "adopt " + ReleaseSpec.title(id) + ": " + adoption.summary());
+                            : "adopt " + ReleaseSpec.title(id) + ": " + adoption.preview());
         }
         return lines;
     }

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.contract.DeliveryContract;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.contract.Subject;
+import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.adapter.kubernetes.KubeKind;
 import dev.trimtab.fixtures.kubernetes.ChartRegistry;
 import dev.trimtab.fixtures.kubernetes.Programs;
@@ -28,19 +30,32 @@ import org.junit.jupiter.api.io.TempDir;
 /** The kit's contract for the adapter {@code lifecycle}, with the real Helm and API server. */
 @Needs("kubernetes")
 final class HelmOwnershipContractTest {
+    private interface Contract {
+        void check(Subject subject, FakeContext context) throws IOException;
+    }
+
     @Test
     void destroysNothingByAccident(@TempDir Path folder) throws IOException {
+        check(
+                folder,
+                (releases, context) ->
+                        OwnershipContract.check(releases, context, Long.getLong("trimtab.seed", 1), Scale.of(1, 10)));
+    }
+
+    @Test
+    void keepsTheRulesOfDelivery(@TempDir Path folder) throws IOException {
+        check(folder, DeliveryContract::check);
+    }
+
+    private static void check(Path folder, Contract contract) throws IOException {
         try (var kubernetes = new RealKubernetes(folder.resolve("kubernetes"));
                 var registry = new ChartRegistry(folder.resolve("registry"), List.of("1.0.0"))) {
             kubernetes.writeCredentials(folder.resolve("credentials/lab"));
             var context = RunningAdapter.context(folder)
                     .setting("helm", Programs.path("helm").toString());
 
-            OwnershipContract.check(
-                    new Releases(kubernetes, registry, folder.resolve("registry/packages/hello-1.0.0.tgz")),
-                    context,
-                    Long.getLong("trimtab.seed", 1),
-                    Scale.of(1, 10));
+            contract.check(
+                    new Releases(kubernetes, registry, folder.resolve("registry/packages/hello-1.0.0.tgz")), context);
         }
     }
 
@@ -73,6 +88,27 @@ final class HelmOwnershipContractTest {
             return variants.entrySet().stream()
                     .map(entry -> form.formatted(entry.getKey(), entry.getValue()))
                     .collect(Collectors.joining(","));
+        }
+
+        @Override
+        public boolean isRestorable() {
+            return false;
+        }
+
+        @Override
+        public boolean edit(int entry, int variant) {
+            try {
+                kubernetes.helm(
+                        "upgrade",
+                        "web",
+                        chart.toString(),
+                        "--namespace=e" + entry,
+                        "--reuse-values",
+                        "--set=greeting=v" + variant);
+                return true;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.AdapterModel;
+import dev.trimtab.adapter.kit.contract.DeliveryContract;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.fixtures.netbox.ExistingSite;
@@ -112,12 +113,20 @@ abstract class NetBoxAdapterContract {
 
     @Test
     void nothingIsDestroyedByAccident(@TempDir Path folder) throws IOException {
+        OwnershipContract.check(new NetBoxSubject(person), context(folder), 1, rounds());
+    }
+
+    @Test
+    void keepsTheRulesOfDelivery(@TempDir Path folder) throws Exception {
+        DeliveryContract.check(new NetBoxSubject(person), context(folder));
+    }
+
+    private FakeContext context(Path folder) throws IOException {
         Files.createDirectories(folder.resolve("credentials/netbox"));
         Files.writeString(folder.resolve("credentials/netbox/token"), netbox().token() + "\n");
-        var context = new FakeContext(AdapterModel.load(new ProvisioningPlugin().describe()), folder)
+        return new FakeContext(AdapterModel.load(new ProvisioningPlugin().describe()), folder)
                 .option("url", "http://127.0.0.1:" + netbox().port())
                 .option("credentials", "netbox");
-        OwnershipContract.check(new NetBoxSubject(person), context, 1, rounds());
     }
 
     private NetBox netbox() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.contract.DeliveryContract;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.contract.Subject;
 import dev.trimtab.adapter.kit.fake.FakeContext;
@@ -34,6 +35,11 @@ final class FabricOwnershipTest implements Subject {
     void nothingIsDestroyedByAccident(@TempDir java.nio.file.Path folder) throws IOException {
         var context = new FakeContext(AdapterModel.load(new FabricPlugin().describe()), folder);
         OwnershipContract.check(this, context, 1, Scale.of(1, 5));
+    }
+
+    @Test
+    void keepsTheRulesOfDelivery(@TempDir java.nio.file.Path folder) throws Exception {
+        DeliveryContract.check(this, new FakeContext(AdapterModel.load(new FabricPlugin().describe()), folder));
     }
 
     @Override

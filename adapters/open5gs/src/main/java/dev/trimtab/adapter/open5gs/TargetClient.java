@@ -27,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads and writes the subscribers of one target. */
 final class TargetClient implements SystemClient {
@@ -170,9 +172,17 @@ final class TargetClient implements SystemClient {
     }
 
     @Override
-    public boolean isSuspension(WantedObject before, WantedObject after) {
-        return after.body().has("suspended")
-                && isHeld(after.body(), before.body().deepCopy().put("suspended", true));
+    public List<WantedObject> withSuspensions(List<WantedObject> accepted, ConfigNode configuration) {
+        Set<Path> barred = configuration.entries(Core.SITES, "site-id").stream()
+                .flatMap(site -> site.entries("sim-card", "sim-id").stream())
+                .filter(card -> !CardTranslation.isActive(card))
+                .map(ConfigNode::path)
+                .collect(Collectors.toSet());
+        return accepted.stream()
+                .map(object -> barred.contains(object.origin())
+                        ? object.with(object.body().deepCopy().put("suspended", true))
+                        : object)
+                .toList();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.trimtab.adapter.open5gs;
 import com.mongodb.client.model.Filters;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
+import dev.trimtab.adapter.kit.contract.DeliveryContract;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.contract.Subject;
 import dev.trimtab.adapter.kit.fake.FakeContext;
@@ -13,8 +14,11 @@ import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.bson.BsonDocument;
+import org.bson.BsonString;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +28,11 @@ class Open5gsOwnershipTest extends DatabaseFixture {
     void keepsTheContract(long seed) throws Exception {
         OwnershipContract.check(
                 new Cards(), new FakeContext(Enterprise.MODEL, folder.resolve("contract")), seed, Scale.of(2, 20));
+    }
+
+    @Test
+    void keepsTheRulesOfDelivery() throws Exception {
+        DeliveryContract.check(new Cards(), new FakeContext(Enterprise.MODEL, folder.resolve("contract")));
     }
 
     /** Each entry is a card. Its variants are groups with other rates, and the last one is in another slice. */
@@ -52,6 +61,29 @@ class Open5gsOwnershipTest extends DatabaseFixture {
                     "device",
                     "{'device-id': 'd%d'}".formatted(entry)));
             return enterprise.json().toString();
+        }
+
+        @Override
+        public Optional<Disturbance> outage() {
+            mongo.stop();
+            return Optional.of(mongo::start);
+        }
+
+        @Override
+        public Optional<Disturbance> refusal(int entry) {
+            BsonDocument twin = Operator.subscriber(entry)
+                    .append("imsi", new BsonString(SubscriberDocument.SUSPENDED + Operator.imsi(entry)));
+            subscribers.insertOne(twin);
+            return Optional.of(() -> subscribers.deleteOne(Filters.eq(twin.get("_id"))));
+        }
+
+        @Override
+        public long writes() {
+            var counters = mongo.database("admin")
+                    .runCommand(BsonDocument.parse("{top: 1}"), BsonDocument.class)
+                    .getDocument("totals")
+                    .getDocument(database + ".subscribers");
+            return counters.getDocument("writeLock").getNumber("count").longValue();
         }
 
         @Override

@@ -9,6 +9,7 @@ import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.contract.DeliveryContract;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.contract.Subject;
 import dev.trimtab.adapter.kit.fake.FakeContext;
@@ -70,6 +71,11 @@ final class ConfigRepoOwnershipTest implements Subject {
             repository = LocalRepository.create(folder.resolve(seed + ".git"));
             OwnershipContract.check(this, context(), seed, 2);
         }
+    }
+
+    @Test
+    void keepsTheRulesOfDelivery() throws Exception {
+        DeliveryContract.check(this, context());
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.contract.DeliveryContract;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.contract.Subject;
 import dev.trimtab.adapter.kit.fake.FakeContext;
@@ -76,6 +77,12 @@ final class ProjectsOwnershipTest implements Subject {
             prefix = "run" + seed + "-";
             OwnershipContract.check(this, context(), seed, Scale.of(1, 2));
         }
+    }
+
+    @Test
+    void keepsTheRulesOfDelivery() throws Exception {
+        prefix = "rules";
+        DeliveryContract.check(this, context());
     }
 
     @Test

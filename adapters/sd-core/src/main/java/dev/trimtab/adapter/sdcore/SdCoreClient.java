@@ -23,6 +23,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -214,6 +215,21 @@ final class SdCoreClient implements SystemClient {
     @Override
     public boolean hasSecrets(ObjectKind kind) {
         return kind.equals(Kinds.SIM_KEYS);
+    }
+
+    @Override
+    public List<WantedObject> withSuspensions(List<WantedObject> accepted, ConfigNode configuration) {
+        Set<String> barred = SimCards.barred(configuration);
+        return accepted.stream()
+                .map(object -> {
+                    if (Collections.disjoint(barred, Bodies.imsis(object.body()))) {
+                        return object;
+                    }
+                    ObjectNode body = object.body().deepCopy();
+                    body.withArrayProperty("imsis").removeIf(imsi -> barred.contains(imsi.asText()));
+                    return object.with(body);
+                })
+                .toList();
     }
 
     @Override

@@ -138,4 +138,17 @@ final class SimCards {
         }
         return cores;
     }
+
+    /** The IMSIs that only cards without service have. */
+    static Set<String> barred(ConfigNode configuration) {
+        Set<String> barred = new HashSet<>();
+        Set<String> served = new HashSet<>();
+        for (ConfigNode site : configuration.entries("onf-site:site", "site-id")) {
+            for (ConfigNode card : site.entries("sim-card", "sim-id")) {
+                card.optionalText("imsi").ifPresent((noService(card).isPresent() ? barred : served)::add);
+            }
+        }
+        barred.removeAll(served);
+        return barred;
+    }
 }

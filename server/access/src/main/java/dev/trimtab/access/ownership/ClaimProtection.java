@@ -8,13 +8,12 @@ import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Renderer;
 import dev.trimtab.core.candidate.UnreadableWrites;
-import dev.trimtab.core.command.BlockedException;
+import dev.trimtab.core.command.ServiceOwnsException;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.CanonicalPaths;
@@ -93,16 +92,14 @@ record ClaimProtection(ClaimIndex claims, Authorizer authorizer) {
         String owner = write.source().is(Trait.PUBLIC_ERRORS)
                 ? "a service instance"
                 : first.claim().by().instance().describe(write.command().principal(), authorizer);
-        return new Verdict.Deny(new BlockedException(
-                Check.OWNERSHIP,
-                new Failure.FailedPrecondition(
-                        owner + " owns "
-                                + (first.path().equals(first.claim().node().path()) ? "" : "values in ") + first.path()
-                                + " of target " + first.target()
-                                + ": change the instance, or have an administrator override it for a time",
-                        hits.stream()
-                                .map(hit -> new Failure.FailedPrecondition.Place(hit.target(), hit.path()))
-                                .distinct()
-                                .toList())));
+        return new Verdict.Deny(new ServiceOwnsException(new Failure.FailedPrecondition(
+                owner + " owns "
+                        + (first.path().equals(first.claim().node().path()) ? "" : "values in ") + first.path()
+                        + " of target " + first.target()
+                        + ": change the instance, or have an administrator override it for a time",
+                hits.stream()
+                        .map(hit -> new Failure.FailedPrecondition.Place(hit.target(), hit.path()))
+                        .distinct()
+                        .toList())));
     }
 }

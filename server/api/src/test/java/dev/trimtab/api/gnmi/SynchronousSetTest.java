@@ -124,7 +124,7 @@ class SynchronousSetTest {
                 .containsExactly(TargetOutcome.newBuilder()
                         .setTarget(target)
                         .setRevision(1)
-                        .setStatus(TargetOutcome.Status.STATUS_APPLIED)
+                        .setStatus(TargetOutcome.Status.STATUS_NOT_VERIFIED) // this backend shows nothing
                         .build());
     }
 

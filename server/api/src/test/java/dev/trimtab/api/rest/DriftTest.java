@@ -89,6 +89,9 @@ class DriftTest {
 
     @Test
     void deviceThatExistsBecomesTheConfigurationWithoutWhatTheModelDoesNotKnow() {
+        rest.device = new DeviceConfiguration("{}", List.of());
+        assertThat(rest.post("/api/v1/targets/acme/import", "").text()).contains("lacks most of the configuration");
+        rest.put("/aether/v2.1.x/acme", "{}");
         rest.device = new DeviceConfiguration(
                 "{\"onf-traffic-class:traffic-class\":[{\"traffic-class-id\":\"old\",\"qci\":9}]}",
                 List.of(new Violation(

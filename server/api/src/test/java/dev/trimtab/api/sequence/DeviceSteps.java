@@ -6,7 +6,9 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
-import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.engine.json.ValueReader;
@@ -16,6 +18,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.HashMap;
@@ -27,6 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** What others do at devices, and imports. When all is quiet, a device has what is intended, and what others put there. */
@@ -40,6 +44,14 @@ final class DeviceSteps implements Steps {
     private final SetMultimap<TargetId, NodeKey> kept = HashMultimap.create();
 
     private final Map<NodeKey, String> theirs = new HashMap<>();
+    private final Map<TargetId, Seen> seen = new HashMap<>();
+
+    /** A device after a step; {@code before} is null unless the step made exactly one revision. */
+    private record Seen(
+            Map<NodeKey, String> values,
+            Map<NodeKey, String> intended,
+            @Nullable Seen before,
+            Revision revision) {}
 
     @Override
     public void addTo(World given, Verbs verbs) {
@@ -50,10 +62,13 @@ final class DeviceSteps implements Steps {
                         step -> world.platform()
                                 .backendService()
                                 .importing(World.ANN, step.target(), "", false, change -> {
-                                    world.commit(change.operations().toArray(Operation[]::new));
+                                    world.commit(new Command(World.ANN, change.operations())
+                                            .withLineages(change.lineages()));
                                     return change;
                                 }))
                 .draw("import $device", "set $instance $order ; import $device");
+        verbs.verb("look", step -> world.platform().backendService().drift(World.ANN, step.target()))
+                .draw("look $device", "console $foreign ; import $device ; undo 1");
         verbs.verb("expect-device", this::expect);
     }
 
@@ -133,13 +148,50 @@ final class DeviceSteps implements Steps {
 
     @Override
     public void check(Step step, List<Transaction> committed) {
-        world.targetsWithDevices().forEach(this::check);
+        for (TargetId target : world.targetsWithDevices()) {
+            checkRules(step, target, committed);
+            check(target);
+        }
+    }
+
+    /** A look, an import and its undo change nothing. The undo of the last change gives back what the device had. */
+    private void checkRules(Step step, TargetId target, List<Transaction> committed) {
+        Map<NodeKey, String> now = world.device(target).values();
+        List<TargetChange> changes = committed.stream()
+                .flatMap(one -> Stream.ofNullable(one.targets().get(target)))
+                .toList();
+        Seen last = seen.getOrDefault(target, new Seen(now, Map.of(), null, Revision.NONE));
+        Map<NodeKey, String> intended = Values.of(world.snapshot(target));
+        Lineage lineage = changes.size() == 1 ? changes.getFirst().lineage() : Lineage.NONE;
+        boolean undoesLast = lineage.isUndo()
+                && last.before != null
+                && lineage.undone().equals(last.revision)
+                && last.before.intended.equals(intended);
+        if ((step.verb().equals("look") && changes.isEmpty())
+                || (lineage.importedFrom() != null && !lineage.isUndo())) {
+            BrokenInvariant.unless(
+                    now.equals(last.values), "looking changes nothing", Maps.difference(last.values, now));
+        } else if (undoesLast) {
+            Map<NodeKey, String> had = Objects.requireNonNull(last.before).values;
+            BrokenInvariant.unless(now.equals(had), "an undo gives back what was there", Maps.difference(had, now));
+        }
+        seen.put(
+                target,
+                changes.size() == 1
+                        ? new Seen(now, intended, last, changes.getFirst().revision())
+                        : new Seen(now, intended, null, Revision.NONE));
     }
 
     private void check(TargetId target) {
         LoadedModel model = world.device(target).model();
-        Map<NodeKey, String> intended = Values.of(world.snapshot(target));
         Map<NodeKey, String> actual = world.device(target).values();
+        // An import takes the defaults that the device reports, and does not send them back.
+        Map<NodeKey, String> intended = Maps.filterEntries(
+                Values.of(world.snapshot(target)),
+                one -> actual.containsKey(one.getKey())
+                        || !Values.schema(model, one.getKey())
+                                .defaults()
+                                .contains(one.getKey().value().orElse(one.getValue())));
         // What a service covers stays theirs.
         Set<NodeKey> written = world.ofPeople(world.snapshot(target)).keySet();
         Claims claims = world.claims(world.snapshot(target));

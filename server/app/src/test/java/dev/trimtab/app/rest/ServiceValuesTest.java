@@ -86,6 +86,8 @@ class ServiceValuesTest {
                 Instant.EPOCH, List.of(new Edit.Put(Path.parse("/things/thing[name=a]/big"), "\"7\"", "\"8\"")), 1);
 
         assertThat(rest.post(TARGET + "/drift/adopt", "").text()).contains("service instance /order[name=a]");
+        rest.device = new DeviceConfiguration(
+                "{'probe:things':{'thing':[{'name':'a','big':'8'}]}}".replace('\'', '"'), List.of());
         assertThat(rest.post(TARGET + "/import", "").text()).contains("service instance /order[name=a]");
 
         rest.device = new DeviceConfiguration(

@@ -5,6 +5,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.TreeEdits;
+import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.validation.Verdict;
 import dev.trimtab.model.Path;
@@ -14,11 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNodes;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeCandidateTip;
 import org.opendaylight.yangtools.yang.data.tree.api.DataTreeModification;
 import org.opendaylight.yangtools.yang.data.tree.api.DataValidationFailedException;
+import org.opendaylight.yangtools.yang.model.api.type.LeafrefTypeDefinition;
 
 /**
  * A change of one tree together with what it makes disappear: nodes that nobody wrote and whose {@code when} is no longer true,
@@ -70,10 +73,11 @@ record ValidatedChange(
     private static Violation ofDeletion(Violation violation, ServedModel served, DataTreeCandidateTip tip) {
         if (!"instance-required".equals(violation.appTag())
                 || violation.value() == null
-                || violation.message().endsWith("is not set")) {
+                || violation.rule().equals("refers-to")) {
             return violation;
         }
-        boolean hasCondition = violation.message().contains("current()");
+        boolean hasCondition = hasCondition(
+                PathResolver.resolve(served.model(), violation.path()).schema().type());
         Path place = hasCondition ? violation.path().parent() : violation.path();
         var id = PathResolver.resolve(served.model(), place).id().getPathArguments();
         Optional<NormalizedNode> before =
@@ -95,5 +99,12 @@ record ValidatedChange(
                 ? verdict.violations()
                 : Stream.concat(verdict.violations().stream(), sweep.violations().stream())
                         .toList();
+    }
+
+    private static boolean hasCondition(@Nullable LeafType type) {
+        return type != null
+                && (type.definition() instanceof LeafrefTypeDefinition leafref
+                        ? leafref.getPathStatement().getOriginalString().contains("[")
+                        : type.members().stream().anyMatch(ValidatedChange::hasCondition));
     }
 }

@@ -135,6 +135,9 @@ public final class Outcomes {
         if (isApplied && noted != null && noted.status().isConfirmation()) {
             status = noted.status();
             message = noted.message();
+        } else if (message.isEmpty() && skipped.isForgotten(revision)) {
+            status = Status.NOT_VERIFIED;
+            message = "the server no longer knows the result";
         }
         return new TargetResult(newest.backend(), index, revision, status, newest.time(), message).undoneBy(undoneBy);
     }

@@ -40,6 +40,12 @@ public record Skipped(ImmutableRangeSet<Long> all, ImmutableRangeSet<Long> refus
         return now.isEmpty() ? this : new Skipped(oldestJoined(all.union(now)), newest(refused.union(refusedNow)));
     }
 
+    /** Whether a revision is in the oldest run, into which others may have been joined. */
+    boolean isForgotten(Revision revision) {
+        List<Range<Long>> runs = all.asRanges().asList();
+        return runs.size() >= RUNS_MAX && runs.getFirst().contains(revision.value());
+    }
+
     /** These and one more. */
     Skipped and(Revision revision, boolean wasRefused) {
         var one = ImmutableRangeSet.of(Range.closedOpen(revision.value(), revision.value() + 1));

@@ -48,7 +48,7 @@ class SkippedTest {
                         .asRanges())
                 .hasSize(Skipped.RUNS_MAX);
         assertThat(LongStream.rangeClosed(1, runs))
-                .allMatch(run -> result(2 * run - 1).status() == Status.SUPERSEDED);
+                .allMatch(run -> result(2 * run - 1).status() == (run <= 11 ? Status.NOT_VERIFIED : Status.SUPERSEDED));
         assertThat(LongStream.rangeClosed(11, runs))
                 .allMatch(run -> result(2 * run).status() == Status.APPLIED);
     }

@@ -37,7 +37,11 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
 
     /** Records the results of single transactions, whatever becomes of the others. */
     public void arrived(TargetSnapshot sent, List<Backlog.Step> steps, Evidence evidence) throws InterruptedException {
-        List<Revision> carried = steps.isEmpty() ? List.of() : backlog.carriedBy(sent.revision());
+        arrived(steps, steps.isEmpty() ? List.of() : backlog.carriedBy(sent.revision()), evidence);
+    }
+
+    private void arrived(List<Backlog.Step> steps, List<Revision> carried, Evidence evidence)
+            throws InterruptedException {
         add(steps.stream().filter(step -> carried.contains(step.revision())).map(step -> {
             Evidence own = evidence.about(step.touched());
             return result(step.transaction(), step.revision(), own.status(), own.remark())
@@ -50,15 +54,16 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
             throws InterruptedException {
         TargetSnapshot sent = goal.to();
         Revision revision = sent.revision();
-        List<Backlog.Step> steps = goal.steps();
+        List<Backlog.Step> steps = goal.allSteps(context);
+        List<Revision> carried = Backlog.carriedBy(revision, steps);
         arrived(
-                sent,
                 steps.stream()
                         .filter(step -> step.revision().compareTo(revision) < 0
                                 && !all.about(step.touched()).remark().isEmpty())
                         .toList(),
+                carried,
                 all);
-        Evidence own = steps.stream()
+        Evidence own = goal.steps().stream()
                 .filter(step ->
                         step.revision().equals(revision) && !step.touched().isEmpty())
                 .findFirst()
@@ -66,7 +71,7 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
                 .orElse(all);
         Revision first = steps.isEmpty() ? revision : steps.getFirst().revision();
         var confirmation = result(sent.transaction(), revision, own.status(), joined(own.remark(), remark))
-                .skipping(Skipped.before(revision, backlog.carriedBy(revision)));
+                .skipping(Skipped.before(revision, carried));
         add(Stream.concat(
                 Stream.of(confirmation),
                 refusals.filter(refusal -> refusal.revision().compareTo(first) >= 0)));

@@ -47,7 +47,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     private final BackendContext context;
     private final Backend backend;
-    private final Backlog backlog;
+
     private final Releases releases;
     private final ChangePlanner planner;
     private final ChangeSender sender;
@@ -62,7 +62,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     AdapterDriver(Drivers.Parts parts, Releases releases) {
         this.context = parts.context();
         this.backend = parts.backend();
-        this.backlog = parts.backlog();
+        Backlog backlog = parts.backlog();
         this.releases = releases;
         this.planner = new ChangePlanner(context, parts.term());
         this.sender = new ChangeSender(context, backend);
@@ -261,14 +261,15 @@ final class AdapterDriver implements Driver, AutoCloseable {
         boolean isRepeated = goal.isRepeated(context);
         context.sent().confirmed(sent);
         context.report().leftBehind(plan.leftBehind(), List.of());
-        List<Revision> carried = backlog.carriedBy(sent.revision());
+        List<Backlog.Step> steps = goal.allSteps(context);
+        List<Revision> carried = Backlog.carriedBy(sent.revision(), steps);
         boolean awaitsSystems =
                 backend.features().reportsDeliveries() && !plan.change().isEmpty();
-        results.confirmed(sent, awaitsSystems ? List.of() : goal.steps(), carried);
+        results.confirmed(sent, awaitsSystems ? List.of() : steps, carried);
         if (awaitsSystems) {
             deliveries.start();
             if (!isRepeated) {
-                deliveries.accepted(sent, goal.steps(), carried, results);
+                deliveries.accepted(sent, steps, carried, results);
             }
         } else if (!plan.change().isEmpty() || !isRepeated) {
             recorder.confirmed(goal, Evidence.of(plan), results.exceptions(sent, goal.steps()), Stream.empty());

@@ -45,7 +45,6 @@ public final class OptionalReads {
             (e instanceof BackendRefusedException ? log.atDebug() : log.atWarn())
                     .addKeyValue("target", context.id())
                     .addKeyValue("reason", e.getMessage())
-                    .addKeyValue("paused", timedOut)
                     .log("the device cannot be read at a change");
             return Optional.empty();
         }

@@ -93,6 +93,10 @@ public final class Backlog {
      * a change whose paths are not here, that is not known.
      */
     public synchronized List<Revision> carriedBy(Revision sent) {
+        return carriedBy(sent, List.copyOf(steps));
+    }
+
+    public static List<Revision> carriedBy(Revision sent, List<Step> steps) {
         List<Revision> carried = new ArrayList<>();
         Set<Path> later = new HashSet<>();
         long next = sent.value();

@@ -1,11 +1,14 @@
 package dev.trimtab.southbound.plan;
 
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Revision;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -14,6 +17,8 @@ import java.util.stream.Collectors;
  * @param followsSteps whether the waiting steps name every path at which the backend differs
  */
 public record Goal(TargetSnapshot to, Backlog.Waiting waiting, boolean followsSteps, Known known, Instant now) {
+    private static final int RECALLED_MAX = 1000;
+
     public List<Backlog.Step> steps() {
         return waiting.steps();
     }
@@ -27,6 +32,25 @@ public record Goal(TargetSnapshot to, Backlog.Waiting waiting, boolean followsSt
                         steps().stream()
                                 .collect(Collectors.toMap(
                                         Backlog.Step::revision, Backlog.Step::transaction, Math::max)));
+    }
+
+    /** The steps, with the last of those that waited before a restart. */
+    public List<Backlog.Step> allSteps(BackendContext context) {
+        if (followsSteps || isRepeated(context)) {
+            return steps();
+        }
+        List<LoggedChange> logged = changes(context);
+        Map<Revision, Backlog.Step> all = new TreeMap<>();
+        logged.stream()
+                .skip(Math.max(0, logged.size() - RECALLED_MAX))
+                .forEach(one -> all.put(
+                        one.revision(),
+                        new Backlog.Step(
+                                one.revision(),
+                                one.transaction(),
+                                one.edits().stream().map(Edit::path).toList())));
+        steps().forEach(step -> all.put(step.revision(), step));
+        return List.copyOf(all.values());
     }
 
     /** Whether the backend has confirmed this revision before. */

@@ -14,21 +14,19 @@ import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
-import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Does with a backend what the server does. */
 final class Harness implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration PAUSE = Duration.ofMillis(20);
+
     private static final TargetId TARGET = OwnershipContract.TARGET;
 
     private final Subject subject;
@@ -50,6 +48,20 @@ final class Harness implements AutoCloseable {
 
     void restart() throws IOException {
         backend.close();
+        backend = start();
+    }
+
+    Backend backend() {
+        return backend;
+    }
+
+    /** Restarts with an earlier storage, which the adapter takes for its present one. */
+    void rewind(Map<String, String> earlier) throws IOException {
+        backend.close();
+        Map<String, @Nullable String> changes = new HashMap<>();
+        backup().keySet().forEach(key -> changes.put(key, null));
+        changes.putAll(earlier);
+        context.storage().write(changes);
         backend = start();
     }
 
@@ -119,7 +131,7 @@ final class Harness implements AutoCloseable {
         }
     }
 
-    private boolean isInSync() {
+    boolean isInSync() {
         try {
             JsonNode systems = JSON.readTree(backend.state(TARGET)).at("/trimtab-adapter:systems/system");
             return Set.of("in-sync", "not-verified").containsAll(systems.findValuesAsText("status"));
@@ -129,13 +141,7 @@ final class Harness implements AutoCloseable {
     }
 
     void await(String failure, BooleanSupplier condition) {
-        Instant deadline = Instant.now().plus(PATIENCE);
-        while (!condition.getAsBoolean()) {
-            if (Instant.now().isAfter(deadline)) {
-                throw new AssertionError(failure + "; the adapter's state is " + backend.state(TARGET));
-            }
-            LockSupport.parkNanos(PAUSE.toNanos());
-        }
+        DeliveryContract.await(condition, () -> failure + "; the adapter's state is " + backend.state(TARGET));
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * An adapter with its systems, as {@link OwnershipContract} drives them.
@@ -13,7 +14,7 @@ import java.util.SortedMap;
  * <p>A configuration has up to {@link #ENTRIES} numbered <i>entries</i>, such as hosts or sites, which share no object. Each is in one of
  * {@link #VARIANTS} numbered variants. Variants differ in values, so that going from one to another must delete nothing.
  */
-public interface Subject {
+public interface Subject extends Site {
     int ENTRIES = 8;
     int VARIANTS = 3;
 
@@ -46,6 +47,7 @@ public interface Subject {
     Map<String, Held> objects(int entry);
 
     /** Whether the systems have an entry as this variant describes it. */
+    @Override
     boolean holds(int entry, int variant);
 
     /** False if the adapter cannot find out what a system has. Nothing of others is then planted under a name that is configured. */
@@ -56,5 +58,26 @@ public interface Subject {
     /** False if the objects of a removed entry stay, because the system cannot delete them. */
     default boolean canDelete() {
         return true;
+    }
+
+    /** A colleague changes a configured entry. If this returns false, a second instance of the adapter does it. */
+    default boolean edit(int entry, int variant) {
+        return false;
+    }
+
+    @Override
+    default void plant(int entry) {
+        plant(entry, false);
+    }
+
+    @Override
+    default String content(int entry) {
+        Map<String, Held> objects = new TreeMap<>(objects(entry));
+        return objects.isEmpty() ? "" : objects.toString();
+    }
+
+    @Override
+    default boolean isReadable() {
+        return canAdopt();
     }
 }

@@ -121,6 +121,16 @@ final class Change {
         return part(wanted, ledger, system, Set.of(Wanted.UNKNOWN));
     }
 
+    /** Has the systems that refused their part take its suspensions. Returns whether one did. */
+    boolean suspend(ConfigNode configuration) {
+        boolean isSent = false;
+        for (URI system : ledger.presentSystems()) {
+            isSent |= failures.get(system) instanceof BackendRefusedException
+                    && systems.apply(system).system().suspend(target, configuration);
+        }
+        return isSent;
+    }
+
     /** The systems that did not accept their part. */
     Set<URI> failed() {
         return failures.keySet();
@@ -145,12 +155,7 @@ final class Change {
         wanted.forEach((system, part) -> {
             BackendRefusedException refusal = part.refusal();
             if (refusal != null) {
-                if (!failures.containsKey(system) && ledger.isPresent(system)) {
-                    systems.apply(system)
-                            .system()
-                            .withSuspensions(target, part.objects())
-                            .ifPresent(objects -> tell(system, objects));
-                }
+
                 failures.put(system, refusal);
                 health.changed(target, system, refusal);
             }

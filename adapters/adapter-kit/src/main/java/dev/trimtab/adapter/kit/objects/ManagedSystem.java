@@ -123,18 +123,15 @@ final class ManagedSystem implements AutoCloseable {
         }
     }
 
-    /** What the system holds, with the suspensions among these objects; empty if there are none. Does not wait for the lock. */
-    Optional<List<WantedObject>> withSuspensions(TargetId target, List<WantedObject> wanted) {
-        List<WantedObject> settled = ledgers.of(target).settled(address);
-        return Optional.of(settled.stream()
-                        .map(held -> {
-                            int at = SystemContent.search(wanted, held.key());
-                            return at >= 0 && client.forTarget(target).isSuspension(held, wanted.get(at))
-                                    ? wanted.get(at)
-                                    : held;
-                        })
-                        .toList())
-                .filter(next -> !next.equals(settled));
+    /** Sends the suspensions of a configuration that the system has refused. Returns whether it has taken any. */
+    boolean suspend(TargetId target, ConfigNode configuration) {
+        Ledger ledger = ledgers.of(target);
+        lock.lock();
+        try {
+            return writer.suspend(target, configuration);
+        } finally {
+            saveAndUnlock(ledger);
+        }
     }
 
     /** See {@link Ledger#noteWanted}. Does not wait for the lock. */

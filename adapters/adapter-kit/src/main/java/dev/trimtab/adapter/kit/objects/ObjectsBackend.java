@@ -216,6 +216,7 @@ public final class ObjectsBackend implements Backend {
         try {
             change.apply(recoveries.getOrDefault(target, new TreeMap<>()));
         } catch (BackendRefusedException e) {
+            boolean hasSuspended = change.suspend(ConfigNode.root(configuration.json()));
             Map<URI, Attempt> now = new HashMap<>();
             for (URI system : change.failed()) {
                 SystemContent part = wanted.getOrDefault(system, SystemContent.NOTHING);
@@ -233,7 +234,8 @@ public final class ObjectsBackend implements Backend {
             failed.put(target, now);
             refused.put(target, new RefusedChange(wanted, change, ledgers.of(target)));
             throw new BackendRefusedException(
-                    e.reason(), before != null && before.entrySet().containsAll(now.entrySet()));
+                    e.reason() + (hasSuspended ? "; its suspensions are in effect all the same" : ""),
+                    before != null && before.entrySet().containsAll(now.entrySet()));
         }
         configurations.put(target, configuration.json());
     }

@@ -120,9 +120,12 @@ public interface SystemClient extends AutoCloseable {
         return read(endpoint, objects.stream().map(WantedObject::key).toList());
     }
 
-    /** Whether a change of an object only takes service away. It is then sent even while other nodes cannot be translated. */
-    default boolean isSuspension(WantedObject before, WantedObject after) {
-        return false;
+    /**
+     * What a system is to hold while it refuses a configuration: the accepted objects, without the service that this takes away from
+     * suspended subscribers. Keys and order stay.
+     */
+    default List<WantedObject> withSuspensions(List<WantedObject> accepted, ConfigNode configuration) {
+        return accepted;
     }
 
     /** Whether the bodies of a kind may have secrets. Drift, previews and the audit log then name their members without values. */

@@ -133,6 +133,27 @@ record SystemWriter(
         return new BackendRefusedException(last.reason());
     }
 
+    /** What fails is tried again with the server's next Set. */
+    boolean suspend(TargetId target, ConfigNode configuration) {
+        List<WantedObject> settled = ledgers.of(target).settled(address);
+        List<WantedObject> next = client.forTarget(target).withSuspensions(settled, configuration);
+        if (next.equals(settled)) {
+            return false;
+        }
+        Goal goal = ledgers.of(target).goal(address, next, Optional.empty());
+        try {
+            return reach(target, goal);
+        } catch (BackendRefusedException e) {
+            var _ = afterRefusal(target, goal, e);
+        } catch (BackendException e) {
+            log.atWarn()
+                    .addKeyValue("target", target)
+                    .addKeyValue("reason", e.reason())
+                    .log("suspensions not sent yet");
+        }
+        return false;
+    }
+
     /** A goal in which the objects of some nodes stay as they are. */
     private Goal without(Set<Path> nodes, Goal goal, Ledger ledger) {
         Map<ObjectKey, WantedObject> objects = new TreeMap<>();

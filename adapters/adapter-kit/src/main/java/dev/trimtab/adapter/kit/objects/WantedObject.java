@@ -11,4 +11,9 @@ import java.net.URI;
  * @param origin the node of the configuration that it was made from
  * @param body as the system takes it; not changed once it is here
  */
-public record WantedObject(ObjectKey key, URI system, Path origin, ObjectNode body) {}
+public record WantedObject(ObjectKey key, URI system, Path origin, ObjectNode body) {
+    /** The same object with another body. */
+    public WantedObject with(ObjectNode other) {
+        return new WantedObject(key, system, origin, other);
+    }
+}

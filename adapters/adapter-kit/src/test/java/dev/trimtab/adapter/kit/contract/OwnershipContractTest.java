@@ -10,6 +10,7 @@ import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.AdapterModel;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
 import dev.trimtab.adapter.kit.fake.FakeContext;
 import dev.trimtab.adapter.kit.fake.FakeSystems;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +92,19 @@ class OwnershipContractTest {
                 .hasMessageContaining(words);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theKitKeepsTheRulesOfDelivery(boolean inBackground) throws IOException {
+        DeliveryContract.check(new Hosts(inBackground, Fault.NONE), new FakeContext(MODEL, folder));
+    }
+
+    @Test
+    void aBrokenRuleIsNamed() {
+        assertThatThrownBy(() -> DeliveryContract.check(
+                        new Hosts(false, Fault.DELETES_ON_RELEASE), new FakeContext(MODEL, folder)))
+                .hasMessageStartingWith("rule 2, an import");
+    }
+
     private static ObjectKey key(String name) {
         return new ObjectKey(RECORD, SERVER, name);
     }
@@ -102,6 +117,7 @@ class OwnershipContractTest {
     private static final class Hosts implements Subject, Translation, SystemClient {
         private final FakeSystems systems = new FakeSystems(RECORD);
         private final boolean inBackground;
+        private volatile String refused = "";
         private final Fault fault;
 
         Hosts(boolean inBackground, Fault fault) {
@@ -125,6 +141,29 @@ class OwnershipContractTest {
         @Override
         public void plant(int entry, boolean isMarked) {
             systems.tamper(key("h" + entry), body("a0").put("note", "theirs"));
+        }
+
+        @Override
+        public boolean edit(int entry, int variant) {
+            systems.tamper(key("h" + entry), body("a" + variant));
+            return true;
+        }
+
+        @Override
+        public long writes() {
+            return systems.log().size();
+        }
+
+        @Override
+        public Optional<Disturbance> outage() {
+            systems.silence(SERVER);
+            return Optional.of(() -> systems.behave(SERVER));
+        }
+
+        @Override
+        public Optional<Disturbance> refusal(int entry) {
+            refused = "h" + entry;
+            return Optional.of(() -> refused = "");
         }
 
         private JsonNode held(String name) {
@@ -171,6 +210,9 @@ class OwnershipContractTest {
 
         @Override
         public void put(WantedObject object, boolean isKnown) throws BackendException {
+            if (object.key().name().equals(refused) && !held(refused).equals(object.body())) {
+                throw BackendRefusedException.ofNodes(Map.of(object.origin(), "it is locked"));
+            }
             ObjectNode body = fault != Fault.REPLACES && held(object.key().name()) instanceof ObjectNode there
                     ? there.deepCopy().setAll(object.body())
                     : object.body();

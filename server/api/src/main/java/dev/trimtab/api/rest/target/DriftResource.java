@@ -5,6 +5,7 @@ import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.TransactionJson;
+import dev.trimtab.contract.targets.BackendDriftDto;
 import dev.trimtab.contract.targets.CorrectionDto;
 import dev.trimtab.contract.targets.DriftDto;
 import dev.trimtab.core.authz.Principal;

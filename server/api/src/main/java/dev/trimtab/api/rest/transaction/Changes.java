@@ -25,6 +25,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.RollbackCommand;
@@ -103,7 +104,11 @@ public final class Changes {
 
     /** The commit's result; the answer's status is set to 200 and may be replaced before {@link #answer}. */
     public CommitResult commit(Request request) {
-        return commit(request.command(), request.options());
+        return commit(request, Map.of());
+    }
+
+    public CommitResult commit(Request request, Map<TargetId, Lineage> lineages) {
+        return commit(request.command().withLineages(lineages), request.options());
     }
 
     private CommitResult commit(Command command, WriteOptions options) {
@@ -142,11 +147,8 @@ public final class Changes {
     /** Commits what a backend has as the caller's own change. */
     public CommitResult takeOver(Principal principal, BackendService.Takeover change, WriteOptions given) {
         WriteOptions options = given.comment().isEmpty() ? given.commented(change.comment()) : given;
-        CommitResult result = commit(
-                new Request(principal, change.operations(), change.expected(), options)
-                        .command()
-                        .withLineages(change.lineages()),
-                options);
+        CommitResult result =
+                commit(new Request(principal, change.operations(), change.expected(), options), change.lineages());
         return change.remark().isEmpty()
                 ? result
                 : result.withNotices(result.notices().withWarning(change.remark()));
@@ -305,7 +307,7 @@ public final class Changes {
                         .gather(Gatherers.mapConcurrent(
                                 PREVIEWS_AT_ONCE,
                                 change -> each(
-                                        backends.previews(principal, change.getKey(), change.getValue(), isUndo),
+                                        backends.previews(principal, change.getKey(), changes, isUndo),
                                         one -> new ApiPreviewDto(
                                                 change.getKey().value(),
                                                 one.backend(),

@@ -20,6 +20,7 @@ import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Objection;
+import dev.trimtab.core.command.ServiceOwnsException;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.history.History;
@@ -159,7 +160,12 @@ public record TransactionJson(Backends backends, PastService past) {
         return nullIfEmpty(each(
                 objections,
                 one -> new ApiObjectionDto(
-                        one.check().word(), one instanceof Objection.Denial ? "deny" : "divert", one.message())));
+                                one.check().word(), one instanceof Objection.Denial ? "deny" : "divert", one.message())
+                        .withCause(
+                                one instanceof Objection.Denial denial
+                                                && denial.refusal() instanceof ServiceOwnsException
+                                        ? "service"
+                                        : null)));
     }
 
     /** Null for none. */

@@ -127,6 +127,11 @@ public final class Progress {
                 .asText();
     }
 
+    boolean isCancelled() {
+        Problem problem = instance.state().problem();
+        return problem != null && problem.status() == Problem.CANCELLED;
+    }
+
     boolean isFinished() {
         return rollout != null && rollout.isFinished();
     }

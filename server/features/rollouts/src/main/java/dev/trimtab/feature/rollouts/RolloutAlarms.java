@@ -80,8 +80,8 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
                         .causing(Set.of(AlarmType.WORKFLOW_FAILED.at(instance.resource(), instance.id()))));
             case ROLLED_BACK ->
                 Optional.ofNullable(instance.ended())
-                        .filter(ended -> !why.startsWith("cancelled by ")
-                                && clock.instant().isBefore(ended.plus(REMEMBERED)))
+                        .filter(ended ->
+                                !progress.isCancelled() && clock.instant().isBefore(ended.plus(REMEMBERED)))
                         .map(_ -> finding(progress, WENT_BACK, Severity.MINOR, "has gone back: " + why));
             case RUNNING, GOING_BACK ->
                 unplannedWait(instance)

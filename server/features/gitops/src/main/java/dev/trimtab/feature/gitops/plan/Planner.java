@@ -6,6 +6,7 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
@@ -197,13 +198,13 @@ public record Planner(
      * What a plan would change, as a dry run tells it to its maker. That Git owns the values, or that a target is locked now, is an objection and no
      * refusal: a plan is made for a merge request too.
      */
-    public CommitResult dryRun(Principal principal, Plan plan) {
+    public CommitResult dryRun(Principal principal, Plan plan, Map<TargetId, Lineage> lineages) {
         if (plan.operations().isEmpty()) {
             return new CommitResult(0, Instant.EPOCH, Map.of());
         }
         try {
-            CommitResult result =
-                    transactions.tryOut(new Command(principal, plan.operations(), "", "", plan.revisions(), true));
+            CommitResult result = transactions.tryOut(
+                    new Command(principal, plan.operations(), "", "", plan.revisions(), true).withLineages(lineages));
             result.requireNoDenialBut(Check.LOCK, Check.OWNERSHIP);
             return result;
         } catch (MistakesException e) {

@@ -4,6 +4,7 @@ import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.http.Json;
@@ -23,6 +24,7 @@ import dev.trimtab.contract.gitops.PlanToApplyDto;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.read.ReadService;
@@ -73,8 +75,9 @@ public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
     public PlanDto plan(Call<PlanRequestDto> call) {
         Principal principal = call.principal();
         Planner planner = gitOps.planner();
-        Plan plan = plan(principal, call.largeBody());
-        CommitResult dryRun = withFaults(() -> planner.dryRun(principal, plan));
+        PlanRequestDto body = call.largeBody();
+        Plan plan = plan(principal, body);
+        CommitResult dryRun = withFaults(() -> planner.dryRun(principal, plan, lineages(plan, body.revertOr(false))));
         SortedMap<TargetId, TargetChange> planned = new TreeMap<>(dryRun.targets());
         List<ApiTargetChangeDto> targets = new ArrayList<>();
         planned.forEach((target, change) ->
@@ -97,7 +100,7 @@ public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
                 .withWarnings(Dtos.nullIfEmpty(dryRun.notices().warnings()))
                 .withNotInEffect(TransactionJson.notInEffect(dryRun.notices()))
                 .withObjections(TransactionJson.objections(dryRun.objections()))
-                .withPreviews(changes.previews(principal, planned, false));
+                .withPreviews(changes.previews(principal, planned, dryRun.isUndo()));
     }
 
     private static List<ApiPlaceDto> listed(List<Failure.FailedPrecondition.Place> places) {
@@ -125,7 +128,7 @@ public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
                         + revision);
             }
         });
-        Plan plan = plan(principal, new PlanRequestDto(body.files(), body.special(), body.prune()));
+        Plan plan = plan(principal, new PlanRequestDto(body.files(), body.special(), body.prune(), body.revert()));
         boolean hasSameRevisions = plan.revisions().entrySet().stream()
                 .allMatch(one -> body.revisions().getOrDefault(one.getKey().value(), -1L)
                         == one.getValue().value());
@@ -134,12 +137,18 @@ public record PlanResource(ReadService reads, GitOps gitOps, Changes changes) {
         }
         CommitResult result = withFaults(() -> {
             try {
-                return changes.commit(new Changes.Request(principal, plan.operations(), plan.revisions(), options));
+                return changes.commit(
+                        new Changes.Request(principal, plan.operations(), plan.revisions(), options),
+                        lineages(plan, body.revertOr(false)));
             } catch (MistakesException e) {
                 throw Planner.refusal(plan, e);
             }
         });
         changes.answerWithTransaction(call, result, options);
+    }
+
+    private static Map<TargetId, Lineage> lineages(Plan plan, boolean isRevert) {
+        return isRevert ? Maps.toMap(plan.revisions().keySet(), _ -> Lineage.UNDO) : Map.of();
     }
 
     private static RuntimeException stale(String reason) {

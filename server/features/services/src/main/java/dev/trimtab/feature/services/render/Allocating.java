@@ -2,6 +2,9 @@ package dev.trimtab.feature.services.render;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.Multimap;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.schema.Instance;
@@ -56,6 +59,30 @@ record Allocating(Offer offer, Template template, Inputs before, Inputs after, R
                     .forEach(allocations::add);
         }
         return allocations;
+    }
+
+    /** The allocated values that detached instances lose, each with the name of its leaf. */
+    Multimap<RenderInput, String> freedInUse(List<Instance> changed) {
+        Multimap<RenderInput, String> freed = LinkedListMultimap.create();
+        for (Template.Pool pool : template.pools()) {
+            Set<Prefix> prefixes = prefixes(pool, changed);
+            Set<Optional<String>> kept = after.entries(offer.home().id(), pool.entry(), prefixes).stream()
+                    .map(entry -> value(pool, entry))
+                    .collect(Collectors.toSet());
+            for (XNode entry : before.entries(offer.home().id(), pool.entry(), prefixes)) {
+                Optional<String> value = value(pool, entry);
+                if (value.isPresent()
+                        && !kept.contains(value)
+                        && template.controls()
+                                .modeOf(requireNonNull(entry.ancestor(template.instances())))
+                                .equals("detached")) {
+                    freed.put(
+                            new InstanceScope(offer, template, before, entry).name(),
+                            pool.leaf().node().name() + " " + value.get());
+                }
+            }
+        }
+        return freed;
     }
 
     /** The entries in which changed nodes may give a pool's leaf another value. */

@@ -100,6 +100,7 @@ final class Rendering {
         outputs.forEach((target, output) ->
                 output.finish(refusals, records, referable).ifPresent(result -> rendered.put(target, result)));
         warnings.ofDefinitions(change);
+        workspace.drafted().forEach(this::warnOfFreed);
         outputs.forEach((target, output) -> output.movedByAdoption().forEach(list -> warnings.ofMoved(target, list)));
         workspace.tell(notices());
         return rendered;
@@ -121,6 +122,20 @@ final class Rendering {
                     .drafted()
                     .forEach(target -> pools.requireFree(
                             target, () -> nodes(target, workspace.draft(target).edits())));
+        }
+    }
+
+    private void warnOfFreed(TargetId home) {
+        for (Offer offer : change.after().byTarget().get(home)) {
+            change.templates()
+                    .of(offer)
+                    .filter(template -> offer.home().id().equals(home)
+                            && !template.pools().isEmpty()
+                            && !change.fresh().contains(offer))
+                    .ifPresent(template -> new Allocating(
+                                    offer, template, before, new Inputs(workspace.after()), roles, refusals)
+                            .freedInUse(nodes(home, workspace.draft(home).edits()))
+                            .forEach(warnings::ofFreed));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.services.render;
 
 import dev.trimtab.claims.Claim;
+import dev.trimtab.claims.RenderInput;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.candidate.Workspace;
@@ -118,6 +119,13 @@ final class Warnings {
                 .anyMatch(target -> !workspace.draft(target).edits().isEmpty())) {
             add(
                     "this change also redeploys outdated values. Its undo renders again, and so cannot bring back what only an earlier release rendered; a redeploy by itself can be undone");
+        }
+    }
+
+    void ofFreed(RenderInput instance, String value) {
+        if (refusals.mayRead(instance)) {
+            add(instance + " is detached, so its output stays, but " + value
+                    + " becomes free for other instances; keep the instance while that is in use");
         }
     }
 

@@ -18,14 +18,18 @@ import dev.trimtab.contract.gitops.PlanDto;
 import dev.trimtab.contract.gitops.PlanRequestDto;
 import dev.trimtab.document.ConfigFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** {@code export} and {@code plan}, which work on a folder of configuration files. */
 final class FolderCommands {
+    private static final int MESSAGE_BYTES_MAX = 1 << 16;
+
     private FolderCommands() {}
 
     static void export(Declaration command) {
@@ -93,12 +97,19 @@ final class FolderCommands {
         var folder = command.argument("DIR", "the folder", Path.class);
         var targets = targets(command);
         var prune = command.flag("--prune", "also deletes values that are not in the files");
+        var revert = command.flag(
+                "--revert",
+                "the files take a change back, so backends treat it as an undo; the default if Git's last commit is a revert");
         var out = command.optionOf("--out FILE", "saves the plan; its secrets stay sealed", Path.class);
         var exitCode =
                 command.flag("--exit-code", "the exit code is " + ExitCode.DIFFERENT + " if there is a difference");
         command.runs(api -> {
             FolderListing listing = listingWithFiles(folder.get(), targets.get());
-            var body = new PlanRequestDto(listing.files(), listing.special(), prune.get());
+            boolean isRevert = revert.get() || isAtRevert(folder.get());
+            if (isRevert && !revert.get()) {
+                command.terminal().warn("the last commit is a revert, so backends keep what they had before Trimtab");
+            }
+            var body = new PlanRequestDto(listing.files(), listing.special(), prune.get(), isRevert ? true : null);
             JsonNode answer = Call.of(GitopsApi.MAKE_PLAN)
                     .body(body)
                     .longerBy(SavedPlan.LARGE)
@@ -116,6 +127,27 @@ final class FolderCommands {
             ChangeOutput.warn(command.terminal(), answer);
             return exitCode.get() && plan.changed() ? ExitCode.DIFFERENT : ExitCode.OK;
         });
+    }
+
+    /** Whether the last commit that has changed a folder is a revert, and nothing has been edited since. */
+    private static boolean isAtRevert(Path folder) {
+        return git(folder, "log", "-1", "--format=%B", "--", ".")
+                        .lines()
+                        .anyMatch(line -> line.startsWith("This reverts commit "))
+                && git(folder, "status", "--porcelain", "--", ".").isEmpty();
+    }
+
+    /** Empty without Git or a repository. */
+    private static String git(Path folder, String... arguments) {
+        var git = new ProcessBuilder(Stream.concat(Stream.of("git", "-c", "core.fsmonitor=false"), Stream.of(arguments))
+                        .toList())
+                .directory(folder.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        try (var output = git.start().getInputStream()) {
+            return new String(output.readNBytes(MESSAGE_BYTES_MAX), StandardCharsets.UTF_8);
+        } catch (IOException _) {
+            return "";
+        }
     }
 
     private static FolderListing listingWithFiles(Path folder, List<String> targets) throws IOException {

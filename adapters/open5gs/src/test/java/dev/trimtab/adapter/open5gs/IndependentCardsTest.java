@@ -1,0 +1,102 @@
+package dev.trimtab.adapter.open5gs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.Updates;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.adapter.kit.ChangeInfo;
+import dev.trimtab.adapter.kit.Configuration;
+import dev.trimtab.fixtures.open5gs.Operator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bson.BsonString;
+import org.junit.jupiter.api.Test;
+
+/** What is wrong with one card, or what others have done to it, is no matter of the other cards. */
+class IndependentCardsTest extends DatabaseFixture {
+    private static final String SUSPENDED = "{'trimtab-sim-cards:status': 'suspended'}";
+
+    private void report() throws BackendException {
+        adapter.apply(ACME, acme.configuration(), new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true));
+    }
+
+    @Test
+    void newRateNeitherRecreatesNorActivatesASubscriber() throws Exception {
+        acme.addCard(1).addCard(2).addCard(3);
+        report();
+        subscribers.deleteOne(Filters.eq("imsi", Operator.imsi(1)));
+        edit(2, Updates.set("imsi", SubscriberDocument.SUSPENDED + Operator.imsi(2)));
+
+        acme.set("/device-group/0/mbr", "{'uplink': '5000'}");
+        assertThat(adapter.preview(ACME, acme.configuration()).getFirst().text())
+                .contains("drift: it has no subscriber '" + Operator.imsi(1));
+        report();
+
+        assertThat(drift()).containsExactlyInAnyOrder("\"no document\"", "\"suspended\"");
+        assertThat(adapter.remarks(ACME))
+                .filteredOn(remark -> remark.enforced().equals("what the database has"))
+                .hasSize(2);
+        adapter.prepareCorrection(ACME);
+        report();
+        assertThat(drift()).isEmpty();
+    }
+
+    @Test
+    void suspensionPassesADoubledDocument() throws Exception {
+        acme.addCard(1).addCard(2);
+        apply();
+        subscribers.insertOne(
+                Operator.subscriber(1).append("imsi", new BsonString(SubscriberDocument.SUSPENDED + Operator.imsi(1))));
+        acme.set("/sim-card/0", SUSPENDED);
+        assertThatThrownBy(this::apply).hasMessageContaining(Operator.imsi(1));
+
+        acme.set("/sim-card/1", SUSPENDED);
+
+        assertThatThrownBy(this::apply)
+                .matches(e -> e instanceof BackendRefusedException refusal && refusal.isRepeated());
+        assertThat(attach(2).rejection()).isNotEmpty();
+    }
+
+    @Test
+    void suspensionPassesACardThatCannotBeTranslated() throws Exception {
+        acme.addCard(1).addCard(2);
+        apply();
+        acme.add(
+                        "",
+                        "device-group",
+                        "{'device-group-id': 'twin', 'ip-domain': 'pool', 'traffic-class': 'best', 'mbr': {'uplink': '5000', 'downlink': '5000'}, 'device': [{'device-id': 'd1'}]}")
+                .add("/slice/0", "device-group", "{'device-group': 'twin'}")
+                .set("/sim-card/1", SUSPENDED);
+
+        assertThatThrownBy(this::apply).hasMessageContaining("twice in one slice");
+
+        assertThat(attach(1).rejection()).isEmpty();
+        assertThat(attach(2).rejection()).isNotEmpty();
+    }
+
+    @Test
+    void undoSparesNoCardThatAnotherTransactionHasDeleted() throws Exception {
+        subscribers.insertMany(List.of(Operator.subscriber(1), Operator.subscriber(2)));
+        Configuration none = acme.configuration();
+        acme.addCard(1).addCard(2);
+        apply();
+
+        adapter.apply(
+                ACME,
+                none,
+                new ChangeInfo(
+                        Optional.empty(),
+                        true,
+                        false,
+                        0,
+                        Set.of(dev.trimtab.model.Path.parse("/site[site-id=lab]/sim-card[sim-id=c1]")),
+                        false));
+
+        assertThat(attach(1).rejection()).isNotEmpty();
+        assertThat(attach(2).rejection()).isEmpty();
+    }
+}
