@@ -1,6 +1,7 @@
 package dev.trimtab.bench;
 
 import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.device.DeviceModel;
 import dev.trimtab.fixtures.device.SimulatedDevice;
 import dev.trimtab.fixtures.server.ServerProcess;
 import dev.trimtab.proto.gnmi.GetRequest;
@@ -66,8 +67,9 @@ final class ExchangeBench extends gNMIGrpc.gNMIImplBase {
     }
 
     private Row measure(Clients clients, int port, int interfaces) {
+        clients.rest("PUT", "/api/v1/models/device/1.0.0", new DeviceModel().upload(), "");
         clients.set("system", "/system/targets/target[name=t]", """
-{"model": "device", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false, "drift-interval": 86400}}""".formatted(port));
+                {"model": "device", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false, "drift-interval": 86400}}""".formatted(port));
         clients.set("t", "/system/hostname", "\"t\"");
         clients.rest("GET", "/api/v1/targets/t/drift", "", "");
         exchanges.set(0);

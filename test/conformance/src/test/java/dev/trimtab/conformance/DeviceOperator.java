@@ -42,7 +42,7 @@ abstract class DeviceOperator implements Operator, Site, AutoCloseable {
 
     void check(String model, String connection) {
         send("POST", "/api/v1/targets", """
-{"name": "device", "model": "%s", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "drift": "report", %s}}""".formatted(model, relays.getFirst().port(), connection));
+                {"name": "device", "model": "%s", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "drift": "report", %s}}""".formatted(model, relays.getFirst().port(), connection));
         DeliveryContract.check(this, this);
     }
 
@@ -54,7 +54,7 @@ abstract class DeviceOperator implements Operator, Site, AutoCloseable {
 
     private String change(int entry, int variant) {
         return """
-{"operations": [{"operation": "update", "target": "device", "path": "%s", "value": %s}]}""".formatted(path(entry), value(entry, variant));
+                {"operations": [{"operation": "update", "target": "device", "path": "%s", "value": %s}]}""".formatted(path(entry), value(entry, variant));
     }
 
     @Override

@@ -98,7 +98,7 @@ final class SubscriberBatch implements Batch {
         requireNoRefusal(); // a card that stays may have an address that another is to get
 
         for (List<String> imsis : Database.portions(List.copyOf(puts.keySet()))) {
-            put(database, imsis);
+            putOrRefuse(database, imsis);
         }
         requireNoRefusal();
         onRemarks.accept(List.copyOf(remarks));
@@ -190,6 +190,20 @@ final class SubscriberBatch implements Batch {
     private void remove(Database database, List<BsonValue> ids) throws BackendException {
         if (!ids.isEmpty()) {
             write(database, List.of(new DeleteManyModel<>(Filters.in("_id", ids))));
+        }
+    }
+
+    /** If the collection's validator refuses a bulk write, each half is tried by itself. */
+    private void putOrRefuse(Database database, List<String> imsis) throws BackendException {
+        try {
+            put(database, imsis);
+        } catch (BackendRefusedException e) {
+            if (imsis.size() == 1) {
+                refuse(imsis.getFirst(), e.reason() + ": " + imsis.getFirst());
+            } else {
+                putOrRefuse(database, imsis.subList(0, imsis.size() / 2));
+                putOrRefuse(database, imsis.subList(imsis.size() / 2, imsis.size()));
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import dev.trimtab.fixtures.open5gs.Operator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.junit.jupiter.api.Test;
 
@@ -98,5 +99,17 @@ class IndependentCardsTest extends DatabaseFixture {
 
         assertThat(attach(1).rejection()).isNotEmpty();
         assertThat(attach(2).rejection()).isEmpty();
+    }
+
+    @Test
+    void validatorRefusesOneCardAlone() {
+        mongo.database(database)
+                .runCommand(BsonDocument.parse(
+                        "{create: 'subscribers', validator: {imsi: {$ne: '" + Operator.imsi(2) + "'}}}"));
+        acme.addCard(1).addCard(2).addCard(3);
+
+        assertThatThrownBy(this::apply).hasMessageEndingWith(Operator.imsi(2));
+
+        assertThat(documents()).hasSize(2);
     }
 }

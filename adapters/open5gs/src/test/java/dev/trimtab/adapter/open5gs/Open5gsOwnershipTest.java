@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.bson.BsonDocument;
 import org.bson.BsonString;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,10 @@ class Open5gsOwnershipTest extends DatabaseFixture {
                     .runCommand(BsonDocument.parse("{top: 1}"), BsonDocument.class)
                     .getDocument("totals")
                     .getDocument(database + ".subscribers");
-            return counters.getDocument("writeLock").getNumber("count").longValue();
+            return Stream.of("insert", "update", "remove")
+                    .mapToLong(kind ->
+                            counters.getDocument(kind).getNumber("count").longValue())
+                    .sum();
         }
 
         @Override

@@ -20,7 +20,11 @@ import java.util.stream.Stream;
  * @param isWhole whether all of {@code to} is sent, since the backend may have lost any of it
  */
 public record Route(List<TargetSnapshot> from, TargetSnapshot to, List<Path> touched, boolean isWhole) {
-    /** @param trustsConfirmed whether a backend that was not compared in this session counts as having what it confirmed last */
+    /**
+     * The route to a goal.
+     *
+     * @param trustsConfirmed whether a backend that was not compared in this session counts as having what it confirmed last
+     */
     public static Route of(Goal goal, BackendContext context, boolean trustsConfirmed) {
         TargetSnapshot applied = goal.known().applied();
         TargetSnapshot to = goal.to();

@@ -104,7 +104,7 @@ public final class DeliveryContract {
         require(!operator.preview(FIRST, 1).isEmpty(), "a change has no preview");
         operator.restart();
         awaitFinding(Finding.DIFFERS);
-        require(site.holds(FIRST, 2) && site.writes() == writes, "the backend was written");
+        require(site.writes() == writes && site.holds(FIRST, 2), "the backend was written");
     }
 
     private void undoCreation() {
@@ -187,7 +187,7 @@ public final class DeliveryContract {
         operator.editAsColleague(FIRST, 2);
         long writes = site.writes();
         require(operator.isHeldAfterBreak(), "it is not held");
-        require(site.holds(FIRST, 2) && site.writes() == writes, "the backend was written");
+        require(site.writes() == writes && site.holds(FIRST, 2), "the backend was written");
     }
 
     private void change(int entry, int variant) {
