@@ -24,7 +24,7 @@ final class CoreCheck {
     private static final JsonNode NOTHING = MissingNode.getInstance();
     private static final String HOLDS_UP =
             ". Until this is mended or undone, nothing of this or any later change of the target"
-                    + " reaches the core, not even a disabled SIM card";
+                    + " reaches the core, except that SIM cards lose their service when they are disabled";
 
     private final CoreObjects objects;
     private final URI core;

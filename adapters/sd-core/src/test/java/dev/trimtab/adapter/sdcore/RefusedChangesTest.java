@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.sdcore;
 
+import dev.trimtab.fixtures.sdcore.Attachment;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.tuple;
@@ -71,14 +73,13 @@ class RefusedChangesTest extends PhoneFixture {
     }
 
     @Test
-    void theRefusalSaysThatADisabledCardKeepsItsService() throws Exception {
+    void aDisabledCardLosesItsServiceAllTheSame() throws Exception {
         apply(acme);
         acme.at("/slice/0").put("sd", "12");
         acme.at("/sim-card/1").put("enable", false);
 
-        assertRefused(acme, "mended or undone", "any later change", "not even a disabled SIM card");
+        assertThatException().isThrownBy(() -> apply(acme)).withMessageContainingAll("same SST and SD", "suspensions are in effect");
 
-        attach(B);
-        assertOnlyRefused(ALPHA, HALL + "/device-group[device-group-id=hall-scanners]");
+assertThat(core.phones().attach(B)).isNotInstanceOf(Attachment.Session.class); assertOnlyRefused(ALPHA);
     }
 }

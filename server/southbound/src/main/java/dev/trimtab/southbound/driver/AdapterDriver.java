@@ -259,9 +259,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
     private void confirmed(Goal goal, Plan plan) throws InterruptedException {
         TargetSnapshot sent = goal.to();
         boolean isRepeated = goal.isRepeated(context);
-        context.sent().confirmed(sent);
+        List<Backlog.Step> steps = goal.allSteps(context); context.sent().confirmed(sent);
         context.report().leftBehind(plan.leftBehind(), List.of());
-        List<Backlog.Step> steps = goal.allSteps(context);
+        
         List<Revision> carried = Backlog.carriedBy(sent.revision(), steps);
         boolean awaitsSystems =
                 backend.features().reportsDeliveries() && !plan.change().isEmpty();
@@ -272,7 +272,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 deliveries.accepted(sent, steps, carried, results);
             }
         } else if (!plan.change().isEmpty() || !isRepeated) {
-            recorder.confirmed(goal, Evidence.of(plan), results.exceptions(sent, goal.steps()), Stream.empty());
+            recorder.confirmed(goal, steps, Evidence.of(plan), results.exceptions(sent, goal.steps()), Stream.empty());
         }
     }
 

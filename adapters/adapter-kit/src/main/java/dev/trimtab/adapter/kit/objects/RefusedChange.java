@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** Makes the remarks about a configuration true of systems that did not accept it. Never changed. */
 final class RefusedChange {
     private static final String REASON = "The system has not accepted the change, and keeps what it accepted before."
-            + " No later change reaches it until that one is mended or undone.";
+            + " Later changes wait until that one is mended or undone.";
     private static final String ALONE = "The system has refused this, and keeps what it had. Other changes reach it.";
 
     private final Set<Path> refusedAlone = new HashSet<>();
