@@ -151,6 +151,10 @@ final class BackendController implements Controller {
         return report.hasRefused();
     }
 
+    boolean hasDrifted() {
+        return report.differs();
+    }
+
     boolean isConnected() {
         return report.isConnected();
     }

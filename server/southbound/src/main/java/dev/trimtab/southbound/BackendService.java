@@ -121,6 +121,7 @@ public final class BackendService {
                 .flatMap(target -> reads.find(principal, Action.READ, target).stream())
                 .filter(target -> target.view().snapshot().transaction() > 0)
                 .map(target -> awaitPresent(target, Duration.ofNanos(end - System.nanoTime())))
+                .map(this::unlessDrifted)
                 .filter(result -> switch (result.status()) {
                     case PENDING, REFUSED -> true;
                     case DIFFERS ->
@@ -129,6 +130,18 @@ public final class BackendService {
                     case APPLIED, NOT_VERIFIED, SUPERSEDED -> false;
                 })
                 .toList();
+    }
+
+    private TargetResult unlessDrifted(TargetResult result) {
+        return result.status() == TargetResult.Status.APPLIED && backends.hasDrifted(result.target())
+                ? new TargetResult(
+                        result.target(),
+                        result.index(),
+                        result.revision(),
+                        TargetResult.Status.DIFFERS,
+                        result.time(),
+                        "the backend has drifted; see 'trimtab drift " + result.target() + "'")
+                : result;
     }
 
     /** The transaction may be somebody else's, so its reason is for readers of the whole target. */

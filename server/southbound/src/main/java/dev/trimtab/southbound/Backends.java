@@ -26,6 +26,11 @@ public interface Backends {
     /** Whether there is a connection to each of its backends. */
     boolean reaches(TargetId target);
 
+    /** Whether the last comparison of one of its backends has found differences. */
+    default boolean hasDrifted(TargetId target) {
+        return false;
+    }
+
     /** Whether one of its backends has refused the last Set, and is not being sent another. */
     default boolean isRefusing(TargetId target) {
         return true;

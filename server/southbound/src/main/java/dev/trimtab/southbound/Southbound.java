@@ -293,6 +293,11 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
+    public boolean hasDrifted(TargetId target) {
+        return controllers.of(target).stream().anyMatch(BackendController::hasDrifted);
+    }
+
+    @Override
     public boolean reaches(TargetId target) {
         List<BackendController> all = controllers.of(target);
         return !all.isEmpty() && all.stream().allMatch(BackendController::isConnected);

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.southbound.backend.BackendRefusedException;
-
 import static dev.trimtab.core.transaction.TestServer.ADMIN;
 import static dev.trimtab.core.transaction.TestServer.update;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,6 +25,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
+import dev.trimtab.southbound.backend.BackendRefusedException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -139,20 +138,23 @@ class DestructiveChangeTest {
                 .containsExactly(false, true, false);
     }
 
-    @Test void undoOfARefusedChangeNamesTheDeleteBehindIt() throws InterruptedException {
-backend().failNext(new BackendRefusedException("no ink"));
-CommitResult ink = server.commit(update(SHOP, "/item[name=ink]/price", "1"));
-southbound.awaitResults(ink.index(), ink.revisions(), Duration.ofMinutes(1));
-backend().failNext(new BackendRefusedException("no ink"));
-CommitResult pen = server.commit(DELETE_PEN);
-southbound.awaitResults(pen.index(), pen.revisions(), Duration.ofMinutes(1));
+    @Test
+    void undoOfARefusedChangeNamesTheDeleteBehindIt() throws InterruptedException {
+        backend().failNext(new BackendRefusedException("no ink"));
+        CommitResult ink = server.commit(update(SHOP, "/item[name=ink]/price", "1"));
+        southbound.awaitResults(ink.index(), ink.revisions(), Duration.ofMinutes(1));
+        backend().failNext(new BackendRefusedException("no ink"));
+        CommitResult pen = server.commit(DELETE_PEN);
+        southbound.awaitResults(pen.index(), pen.revisions(), Duration.ofMinutes(1));
 
-server.service().rollbacks().rollBack(ADMIN, ink.index(), "", false);
+        server.service().rollbacks().rollBack(ADMIN, ink.index(), "", false);
 
-awaitApplied(4);
-assertThat(Objects.requireNonNull(backend().changes().getLast().marks()).deleted()).containsExactly(DELETE_PEN.path()); }
+        awaitApplied(4);
+        assertThat(Objects.requireNonNull(backend().changes().getLast().marks()).deleted())
+                .containsExactly(DELETE_PEN.path());
+    }
 
-@Test
+    @Test
     void effectAtAHiddenPlaceIsToldWithoutItsName() {
         CommitResult result = server.service().commit(new Command(BLIND, List.of(DELETE_PEN)));
 

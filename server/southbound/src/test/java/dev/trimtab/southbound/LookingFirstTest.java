@@ -110,16 +110,19 @@ class LookingFirstTest {
                 assertThat(router.server.store().records("holds/")).isEmpty());
     }
 
-@Test void changesThatWaitedAcrossARestartKeepTheirResults() {
-router.set("/net/host", "'old'");
-router.setting("address", "'second'"); router.awaitState("\"held\"");
-CommitResult overwritten = router.server.commit(update("/net/host", "'between'"));
-CommitResult kept = router.server.commit(update(PORT + "/mtu", "9000"));
-router.server.commit(update("/net/host", "'new'"));
-router.restart();
+    @Test
+    void changesThatWaitedAcrossARestartKeepTheirResults() {
+        router.set("/net/host", "'old'");
+        router.setting("address", "'second'");
+        router.awaitState("\"held\"");
+        CommitResult overwritten = router.server.commit(update("/net/host", "'between'"));
+        CommitResult kept = router.server.commit(update(PORT + "/mtu", "9000"));
+        router.server.commit(update("/net/host", "'new'"));
+        router.restart();
 
-router.setting("address", "'first'");
+        router.setting("address", "'first'");
 
-assertThat(router.result(kept).status()).isEqualTo(Status.APPLIED);
-assertThat(router.result(overwritten).status()).isEqualTo(Status.SUPERSEDED); }
+        assertThat(router.result(kept).status()).isEqualTo(Status.APPLIED);
+        assertThat(router.result(overwritten).status()).isEqualTo(Status.SUPERSEDED);
+    }
 }

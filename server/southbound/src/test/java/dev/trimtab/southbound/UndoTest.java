@@ -238,4 +238,14 @@ class UndoTest {
             default -> delete("/net");
         };
     }
+
+    @Test
+    void undoDeletesNothingThatTheDeviceHides() {
+        router.device().hidden.add("/net/host");
+
+        var result = router.result(router.undo(router.set("/net/host", "'new'")));
+
+        assertThat(router.device().at("/net/host")).isEqualTo("\"new\"");
+        assertThat(result.message()).contains("/net/host");
+    }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.conformance;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -148,6 +150,7 @@ class DeviceDeliveryTest {
 
     private static final class Interfaces extends DeviceOperator {
         private final SimulatedDevice device;
+        private int restarts;
 
         Interfaces(Path folder, SimulatedDevice device) {
             super(folder, device.port());
@@ -176,7 +179,16 @@ class DeviceDeliveryTest {
 
         @Override
         public long writes() {
-            return device.sets();
+            return device.sets() - restarts;
+        }
+
+        /** A new session begins with an empty Set, which has only the term. */
+        @Override
+        public void restart() {
+            int before = device.sets();
+            super.restart();
+            await().until(() -> device.sets() > before);
+            restarts++;
         }
 
         @Override

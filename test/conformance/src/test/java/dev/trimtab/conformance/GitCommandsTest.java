@@ -1,15 +1,13 @@
 package dev.trimtab.conformance;
 
-import dev.trimtab.fixtures.device.DeviceModel;
-import dev.trimtab.fixtures.demo.Clients;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.trimtab.fixtures.demo.Clients;
+import dev.trimtab.fixtures.device.DeviceModel;
+import dev.trimtab.fixtures.device.SimulatedDevice;
 import dev.trimtab.fixtures.git.GitRemote;
 import dev.trimtab.testing.Needs;
 import java.io.IOException;
-import dev.trimtab.fixtures.device.SimulatedDevice;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -104,24 +102,37 @@ class GitCommandsTest {
         }
     }
 
-    @Test void applyOfARevertGivesTheDeviceItsValueBack() throws IOException {
-String plan = folder.resolve("change.plan").toString();
-try (var git = new GitRemote(folder.resolve("git")); var device = SimulatedDevice.start(); var server = server("first"); var clients = new Clients(server.restPort(), server.gnmiPort(), server.password())) {
-device.configure("leaf", "/system/hostname", "\"theirs\"");
-clients.rest("PUT", "/api/v1/models/device/1.0.0", new DeviceModel().upload(), "");
-clients.set("system", "/system/targets/target[name=leaf]", "{\"model\": \"device\", \"version\": \"1.0.0\", \"connection\": {\"address\": \"127.0.0.1\", \"port\": " + device.port() + ", \"tls\": false}}");
-clients.set("leaf", "/interfaces/interface[name=eth0]/mtu", "1400");
-run(0, "export", git.work().toString(), "-t", "leaf"); git.push("a port");
-clients.set("leaf", "/system/hostname", "\"ours\"");
-run(0, "export", git.work().toString(), "-t", "leaf"); git.push("a name");
-git.git("revert", "--no-edit", "HEAD");
+    @Test
+    void applyOfARevertGivesTheDeviceItsValueBack() throws IOException {
+        String plan = folder.resolve("change.plan").toString();
+        try (var git = new GitRemote(folder.resolve("git"));
+                var device = SimulatedDevice.start();
+                var server = server("first");
+                var clients = new Clients(server.restPort(), server.gnmiPort(), server.password())) {
+            device.configure("leaf", "/system/hostname", "\"theirs\"");
+            clients.rest("PUT", "/api/v1/models/device/1.0.0", new DeviceModel().upload(), "");
+            clients.set(
+                    "system",
+                    "/system/targets/target[name=leaf]",
+                    "{\"model\": \"device\", \"version\": \"1.0.0\", \"connection\": {\"address\": \"127.0.0.1\", \"port\": "
+                            + device.port() + ", \"tls\": false}}");
+            clients.set("leaf", "/interfaces/interface[name=eth0]/mtu", "1400");
+            run(0, "export", git.work().toString(), "-t", "leaf");
+            git.push("a port");
+            clients.set("leaf", "/system/hostname", "\"ours\"");
+            run(0, "export", git.work().toString(), "-t", "leaf");
+            git.push("a name");
+            git.git("revert", "--no-edit", "HEAD");
 
-assertThat(run(0, "plan", git.work().toString(), "--prune", "--out", plan)).contains("\"theirs\" returns");
-run(0, "apply", "--plan", plan, "--wait", "60");
+            assertThat(run(0, "plan", git.work().toString(), "--prune", "--out", plan))
+                    .contains("\"theirs\" returns");
+            run(0, "apply", "--plan", plan, "--wait", "60");
 
-assertThat(device.configuration("leaf").orElseThrow()).contains("theirs"); } }
+            assertThat(device.configuration("leaf").orElseThrow()).contains("theirs");
+        }
+    }
 
-@Test
+    @Test
     void fromAPlanToARecovery() throws IOException {
         String plan = folder.resolve("change.plan").toString();
         String key = folder.resolve("sealing.key").toString();

@@ -132,16 +132,7 @@ final class AdapterTarget {
                 throw new BackendRefusedException(
                         "an adapter in a process of its own keeps no keys on its disk, and has to get them again after a restart: set connection/exclusive");
             }
-            backend.apply(
-                    id,
-                    configuration,
-                    new ChangeInfo(
-                            transaction(request),
-                            marks.getUndo(),
-                            marks.getUnconfirmed(),
-                            marks.getRevision(),
-                            marks.getDeletedList().stream().map(Path::parse).collect(Collectors.toSet()),
-                            marks.getReportsDrift()));
+            backend.apply(id, configuration, change(request));
             if (isConfidential) {
                 file.withhold(term);
             } else {
@@ -163,6 +154,18 @@ final class AdapterTarget {
                 && (request.getDeleteList().stream().anyMatch(path -> path.getElemCount() == 0)
                         || request.getReplaceList().stream()
                                 .anyMatch(update -> update.getPath().getElemCount() == 0));
+    }
+
+    private static ChangeInfo change(SetRequest request) {
+        ChangeMarks marks = marks(request);
+        return new ChangeInfo(
+                transaction(request),
+                marks.getUndo(),
+                marks.getUnconfirmed(),
+                marks.getRevision(),
+                marks.getDeletedList().stream().map(Path::parse).collect(Collectors.toSet()),
+                marks.getReportsDrift(),
+                marks.getUndoesImport());
     }
 
     private static ChangeMarks marks(SetRequest request) {
@@ -199,10 +202,7 @@ final class AdapterTarget {
             if (isReleased || !hasConfiguration) {
                 throw new BackendUnavailableException("the adapter has not accepted a configuration of " + id + " yet");
             }
-            return backend.preview(
-                    id,
-                    writer.write(tree.candidate(request).root()),
-                    marks(request).getUndo());
+            return backend.preview(id, writer.write(tree.candidate(request).root()), change(request));
         } finally {
             lock.unlock();
         }

@@ -89,6 +89,12 @@ public interface Backend extends AutoCloseable {
         return preview(target, configuration);
     }
 
+    /** The same with all that the server says of the change. This is the one that the kit calls. */
+    default List<Preview> preview(TargetId target, Configuration configuration, ChangeInfo change)
+            throws BackendException {
+        return preview(target, configuration, change.isUndo());
+    }
+
     /**
      * Tells, once and before the first {@link #apply}, what the system accepted before the adapter was restarted. Returns at
      * once; the backend compares and repairs in its own time.

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param revision the target's revision that the configuration is; 0 if the server does not say
  * @param deleted with an undo, the nodes that other transactions have deleted on the way. Their objects are deleted
  * @param reportsDrift whether drift is corrected only after {@link Backend#prepareCorrection} from now on
+ * @param undoesImport whether it only takes back an import. Objects that stay in the configuration are then left as they are
  */
 public record ChangeInfo(
         Optional<TransactionInfo> transaction,
@@ -21,7 +22,8 @@ public record ChangeInfo(
         boolean isUnconfirmed,
         long revision,
         Set<Path> deleted,
-        boolean reportsDrift) {
+        boolean reportsDrift,
+        boolean undoesImport) {
     /** A change of which nothing is known. */
     public static final ChangeInfo NONE = new ChangeInfo(Optional.empty(), false, false);
 
@@ -32,7 +34,7 @@ public record ChangeInfo(
 
     /** A change of a target whose drift is corrected. */
     public ChangeInfo(Optional<TransactionInfo> transaction, boolean isUndo, boolean isUnconfirmed, long revision) {
-        this(transaction, isUndo, isUnconfirmed, revision, Set.of(), false);
+        this(transaction, isUndo, isUnconfirmed, revision, Set.of(), false, false);
     }
 
     /** Whether an undo is why the objects of a node have left the configuration, if they have. */

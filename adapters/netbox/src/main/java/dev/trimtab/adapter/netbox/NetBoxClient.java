@@ -47,7 +47,7 @@ final class NetBoxClient implements SystemClient {
     }
 
     @Override
-    public boolean hasSecrets(ObjectKind kind) {
+    public boolean hasSecrets(ObjectKind kind, String member) {
         return false;
     }
 

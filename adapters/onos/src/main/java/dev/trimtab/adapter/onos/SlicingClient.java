@@ -28,7 +28,7 @@ final class SlicingClient implements SystemClient {
     }
 
     @Override
-    public boolean hasSecrets(ObjectKind kind) {
+    public boolean hasSecrets(ObjectKind kind, String member) {
         return false;
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.open5gs;
 
+import com.google.common.collect.Streams;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.InsertOneModel;
 import com.mongodb.client.model.UpdateOneModel;
@@ -99,6 +100,12 @@ final class DocumentWrites {
         if (!wanted.sessions().equals(held.sessions())) {
             BsonDocument edited = document.clone();
             setSessions(edited, wanted.sessions());
+            if (haveSame(Session::uplink, held, wanted)) {
+                keepRates("uplink", document, edited);
+            }
+            if (haveSame(Session::downlink, held, wanted)) {
+                keepRates("downlink", document, edited);
+            }
             filter.put("slice", new BsonDocument("$eq", document.get("slice", BsonNull.VALUE)));
             set.append("slice", edited.get("slice")).append("ambr", edited.get("ambr"));
         }
@@ -119,6 +126,24 @@ final class DocumentWrites {
                 ? Optional.of(new UpdateOneModel<>(
                         Filters.eq(found.document().get("_id")), Updates.max("security.sqn", number)))
                 : Optional.empty();
+    }
+
+    private static boolean haveSame(Function<Session, Long> rate, Subscriber held, Subscriber wanted) {
+        return held.sessions().size() == wanted.sessions().size()
+                && wanted.sessions().stream()
+                        .allMatch(one -> one.in(held.sessions()).map(rate).equals(Optional.of(rate.apply(one))));
+    }
+
+    /** Copies the limits of one direction between documents with the same sessions. The subscriber's own may differ from theirs. */
+    private static void keepRates(String direction, BsonDocument from, BsonDocument to) {
+        Optional.ofNullable(Fields.document(from, "ambr").get(direction))
+                .ifPresent(rate -> Fields.ensure(to, "ambr").put(direction, rate));
+        for (String list : List.of("slice", "session")) {
+            Streams.forEachPair(
+                    Fields.array(from, list).stream(),
+                    Fields.array(to, list).stream(),
+                    (one, other) -> keepRates(direction, one.asDocument(), other.asDocument()));
+        }
     }
 
     private static BsonString name(String imsi, Subscriber subscriber) {

@@ -2,6 +2,8 @@ package dev.trimtab.adapter.open5gs;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One data network of a subscriber in one slice.
@@ -38,6 +40,46 @@ record Session(
 
     Session at(String fixedAddress, List<String> behind) {
         return new Session(sst, sd, dnn, qci, arp, uplink, downlink, fixedAddress, behind);
+    }
+
+    /** The sessions of a document after a change. What others have edited or added stays, so they keep a session from being replaced. */
+    static List<Session> merged(List<Session> before, List<Session> after, List<Session> held) {
+        List<Session> added = after.stream()
+                .filter(one -> one.in(before).isEmpty() && one.in(held).isEmpty())
+                .toList();
+        List<Session> removed = held.stream()
+                .filter(one -> one.in(before).isPresent() && one.in(after).isEmpty())
+                .toList();
+        if (!added.isEmpty() && !before.containsAll(removed)) {
+            return held;
+        }
+        Stream<Session> kept = held.stream()
+                .filter(one -> !removed.contains(one))
+                .map(one -> one.in(before)
+                        .flatMap(was -> one.in(after).map(now -> one.changed(was, now)))
+                        .orElse(one));
+        List<Session> all = Stream.concat(kept, added.stream()).sorted(ORDER).toList();
+        return all.isEmpty() || CardTranslation.problem(all).isPresent() ? held : all;
+    }
+
+    /** The one with the same slice and DNN. */
+    Optional<Session> in(List<Session> sessions) {
+        return sessions.stream()
+                .filter(other -> ORDER.compare(this, other) == 0)
+                .findFirst();
+    }
+
+    private Session changed(Session was, Session now) {
+        return new Session(
+                sst,
+                sd,
+                dnn,
+                qci == was.qci ? now.qci : qci,
+                arp == was.arp ? now.arp : arp,
+                uplink == was.uplink ? now.uplink : uplink,
+                downlink == was.downlink ? now.downlink : downlink,
+                address.equals(was.address) ? now.address : address,
+                networks.equals(was.networks) ? now.networks : networks);
     }
 
     /** What all devices of a group have in common. */

@@ -126,7 +126,7 @@ record Subscriber(
                 hasNewSecrets ? msisdn : held.msisdn,
                 amf.equals(before.amf) ? held.amf : amf,
                 isSuspended == before.isSuspended ? held.isSuspended : isSuspended,
-                sessions.equals(before.sessions) ? held.sessions : sessions,
+                Session.merged(before.sessions, sessions, held.sessions),
                 hasNewSecrets ? secrets : null);
     }
 

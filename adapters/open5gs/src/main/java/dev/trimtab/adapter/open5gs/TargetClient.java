@@ -186,6 +186,11 @@ final class TargetClient implements SystemClient {
     }
 
     @Override
+    public boolean hasSecrets(ObjectKind kind, String member) {
+        return member.equals("keys") || member.equals("msisdn");
+    }
+
+    @Override
     public boolean isHeld(JsonNode sent, JsonNode held) {
         return Subscriber.of(sent).isHeldBy(Subscriber.of(held));
     }

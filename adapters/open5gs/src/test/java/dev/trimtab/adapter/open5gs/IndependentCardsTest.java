@@ -11,6 +11,7 @@ import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Configuration;
 import dev.trimtab.fixtures.open5gs.Operator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.bson.BsonDocument;
@@ -22,7 +23,8 @@ class IndependentCardsTest extends DatabaseFixture {
     private static final String SUSPENDED = "{'trimtab-sim-cards:status': 'suspended'}";
 
     private void report() throws BackendException {
-        adapter.apply(ACME, acme.configuration(), new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true));
+        adapter.apply(
+                ACME, acme.configuration(), new ChangeInfo(Optional.empty(), false, false, 0, Set.of(), true, false));
     }
 
     @Test
@@ -95,6 +97,7 @@ class IndependentCardsTest extends DatabaseFixture {
                         false,
                         0,
                         Set.of(dev.trimtab.model.Path.parse("/site[site-id=lab]/sim-card[sim-id=c1]")),
+                        false,
                         false));
 
         assertThat(attach(1).rejection()).isNotEmpty();
@@ -108,8 +111,65 @@ class IndependentCardsTest extends DatabaseFixture {
                         "{create: 'subscribers', validator: {imsi: {$ne: '" + Operator.imsi(2) + "'}}}"));
         acme.addCard(1).addCard(2).addCard(3);
 
-        assertThatThrownBy(this::apply).hasMessageEndingWith(Operator.imsi(2));
+        assertThatThrownBy(this::apply).hasMessageContaining(Operator.imsi(2));
 
         assertThat(documents()).hasSize(2);
+    }
+
+    @Test
+    void newRateAndItsUndoKeepWhatOthersHaveEdited() throws Exception {
+        acme.addCard(1).addCard(2).addCard(3).addCard(4);
+        report();
+        BsonDocument session = Objects.requireNonNull(subscribers.find().first())
+                .getArray("slice")
+                .getFirst()
+                .asDocument()
+                .getArray("session")
+                .getFirst()
+                .asDocument();
+        edit(1, Updates.push("slice.0.session", session.append("name", new BsonString("ims"))));
+        edit(2, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.9"));
+        edit(3, Updates.set("ambr.downlink", BsonDocument.parse("{value: 3, unit: 2}")));
+        edit(4, Updates.set("slice.0.session.0.ambr.uplink", BsonDocument.parse("{value: 7, unit: 2}")));
+        List<String> before = documents();
+
+        acme.set("/device-group/0/mbr", "{'uplink': '5000'}");
+        report();
+        assertThat(drift())
+                .hasSize(4)
+                .filteredOn(found -> found.contains(" 5000 bit/s up"))
+                .hasSize(3);
+        acme.set("/device-group/0/mbr", "{'uplink': '1000000000'}");
+        report();
+
+        assertThat(documents()).isEqualTo(before);
+    }
+
+    @Test
+    void undoOfASecondImportWritesNothing() throws Exception {
+        acme.addCard(1);
+        apply();
+        Configuration earlier = acme.configuration();
+        edit(1, Updates.set("slice.0.session.0.qos.index", 7));
+        List<String> before = documents();
+        importAll();
+        var undo = new ChangeInfo(Optional.empty(), true, false, 0, Set.of(), false, true);
+
+        assertThat(adapter.preview(ACME, earlier, undo)).isEmpty();
+        adapter.apply(ACME, earlier, undo);
+
+        assertThat(documents()).isEqualTo(before);
+    }
+
+    @Test
+    void suspensionPassesAMistypedEndpoint() throws Exception {
+        acme.addCard(1);
+        apply();
+        acme.set("/connectivity-service/core-5g", "{'endpoint': '" + mongo.endpoint("typo") + "'}")
+                .set("/sim-card/0", SUSPENDED);
+
+        assertThatThrownBy(this::apply).isInstanceOf(BackendRefusedException.class);
+
+        assertThat(attach(1).rejection()).isNotEmpty();
     }
 }

@@ -213,7 +213,7 @@ final class SdCoreClient implements SystemClient {
     }
 
     @Override
-    public boolean hasSecrets(ObjectKind kind) {
+    public boolean hasSecrets(ObjectKind kind, String member) {
         return kind.equals(Kinds.SIM_KEYS);
     }
 

@@ -1,12 +1,11 @@
 package dev.trimtab.adapter.sdcore;
 
-import dev.trimtab.fixtures.sdcore.Attachment;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.trimtab.adapter.kit.Remark;
+import dev.trimtab.fixtures.sdcore.Attachment;
 import dev.trimtab.fixtures.sdcore.SimulatedSdCore;
 import org.junit.jupiter.api.Test;
 
@@ -78,8 +77,11 @@ class RefusedChangesTest extends PhoneFixture {
         acme.at("/slice/0").put("sd", "12");
         acme.at("/sim-card/1").put("enable", false);
 
-        assertThatException().isThrownBy(() -> apply(acme)).withMessageContainingAll("same SST and SD", "suspensions are in effect");
+        assertThatException()
+                .isThrownBy(() -> apply(acme))
+                .withMessageContainingAll("same SST and SD", "suspensions are in effect");
 
-assertThat(core.phones().attach(B)).isNotInstanceOf(Attachment.Session.class); assertOnlyRefused(ALPHA);
+        assertThat(core.phones().attach(B)).isNotInstanceOf(Attachment.Session.class);
+        assertOnlyRefused(ALPHA);
     }
 }

@@ -50,11 +50,12 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
     }
 
     /** @param refusals of single transactions on the way, which are recorded together with it */
-    public void confirmed(Goal goal, List<Backlog.Step> steps, Evidence all, String remark, Stream<TargetResult> refusals)
+    public void confirmed(
+            Goal goal, List<Backlog.Step> steps, Evidence all, String remark, Stream<TargetResult> refusals)
             throws InterruptedException {
         TargetSnapshot sent = goal.to();
         Revision revision = sent.revision();
-        
+
         List<Revision> carried = Backlog.carriedBy(revision, steps);
         arrived(
                 steps.stream()

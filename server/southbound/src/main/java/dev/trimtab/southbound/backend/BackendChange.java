@@ -33,7 +33,8 @@ public record BackendChange(
             boolean isUnconfirmed,
             long revision,
             List<Path> deleted,
-            boolean reportsDrift) {}
+            boolean reportsDrift,
+            boolean undoesImport) {}
 
     /** The transaction that led to a change. */
     public record Origin(long transaction, String author, String comment, Instant time) {}

@@ -113,7 +113,21 @@ public final class DriftWatch implements Controller {
     }
 
     /** As {@link #look}, and waits for the result. */
-    public synchronized Checked ask() throws InterruptedException {
+    public Checked ask() throws InterruptedException {
+        return context.report().hasRefused() && backend.systems().isPresent() ? ofRefusingAdapter() : awaitLook();
+    }
+
+    /** Its systems may have a part of what it has refused, so they are compared with that. The target stays "refused". */
+    private Checked ofRefusingAdapter() {
+        TargetSnapshot now = context.targets().require(target).snapshot();
+        if (Observed.of(() -> drivers.get().observe(now, true)) instanceof Observed.Compared found
+                && !found.unfit().isEmpty()) {
+            return new Checked(context.id().name(), Optional.of(drift(found, _ -> true)), "");
+        }
+        return unknown("it has refused a change");
+    }
+
+    private synchronized Checked awaitLook() throws InterruptedException {
         long before = begun; // one that is running may have read the backend already
         look();
         long end = System.nanoTime() + PATIENCE.toNanos();
@@ -390,11 +404,10 @@ public final class DriftWatch implements Controller {
         return true;
     }
 
-    /** Publishes the result of a comparison, with the differences that count. */
-    private Drift show(Observed.Compared compared, long doubts, Predicate<Edit> counts) {
+    private Drift drift(Observed.Compared compared, Predicate<Edit> counts) {
         List<Edit> edits = compared.edits().stream().filter(counts).toList();
         List<Edit> some = edits.subList(0, Math.min(edits.size(), Drift.EDITS_MAX));
-        var drift = new Drift(
+        return new Drift(
                 context.clock().instant(),
                 some,
                 edits.size() + compared.unfit().size(),
@@ -404,6 +417,11 @@ public final class DriftWatch implements Controller {
                 compared.unknown().stream().limit(Drift.EDITS_MAX).toList(),
                 compared.orders(),
                 compared.hasLostMost());
+    }
+
+    /** Publishes the result of a comparison, with the differences that count. */
+    private Drift show(Observed.Compared compared, long doubts, Predicate<Edit> counts) {
+        Drift drift = drift(compared, counts);
         failures = 0;
         last = new Checked(context.id().name(), Optional.of(drift), "");
         settled = drift.count() == 0 ? null : settled;

@@ -29,6 +29,7 @@ import dev.trimtab.southbound.plan.Plan;
 import dev.trimtab.southbound.plan.Restoration;
 import dev.trimtab.southbound.plan.Route;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.SentRevisions;
 import dev.trimtab.southbound.state.Cause;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +94,12 @@ final class AdapterDriver implements Driver, AutoCloseable {
         return Observed.of(() -> ReportedDrift.of(
                 context,
                 configuration,
-                systems.observe(isHeld ? JsonWriter.text(configuration.model().root(), configuration.root()) : "")));
+                systems.observe(
+                        isHeld
+                                ? JsonWriter.text(
+                                        configuration.model().root(),
+                                        context.withImports(configuration).root())
+                                : "")));
     }
 
     private Observed accepted(TargetSnapshot configuration) {
@@ -133,7 +140,13 @@ final class AdapterDriver implements Driver, AutoCloseable {
                         present,
                         new BackendChange(0, deletes, replacements, List.of())
                                 .with(new BackendChange.Marks(
-                                        "", change.lineage().isUndo(), false, 0, List.of(), false)));
+                                        "",
+                                        change.lineage().isUndo(),
+                                        false,
+                                        0,
+                                        List.of(),
+                                        false,
+                                        gate.undoImports(List.of(LoggedChange.uncommitted(change))))));
     }
 
     @Override
@@ -253,15 +266,31 @@ final class AdapterDriver implements Driver, AutoCloseable {
             throw e;
         }
         confirmed(goal, plan);
-        return new Outcome.Confirmed(goal, plan, null, true);
+        boolean leavesDrift = change.marks() != null && change.marks().undoesImport() && !context.correctsDrift();
+        return new Outcome.Confirmed(
+                goal, plan.correcting(corrected(goal, plan)), leavesDrift ? Observed.Unknown.UNCOMPARED : null, true);
+    }
+
+    /** An adapter leaves alone what it cannot understand, so not all drift that was found is gone. */
+    private List<Edit> corrected(Goal goal, Plan plan) {
+        if (plan.corrected().isEmpty()
+                || backend.features().reportsDeliveries()
+                || !(observe(goal.to(), false) instanceof Observed.Compared left)) {
+            return plan.corrected();
+        }
+        Set<Edit> remaining = Set.copyOf(left.correctable(true));
+        return plan.corrected().stream()
+                .filter(edit -> !remaining.contains(edit))
+                .toList();
     }
 
     private void confirmed(Goal goal, Plan plan) throws InterruptedException {
         TargetSnapshot sent = goal.to();
         boolean isRepeated = goal.isRepeated(context);
-        List<Backlog.Step> steps = goal.allSteps(context); context.sent().confirmed(sent);
+        List<Backlog.Step> steps = goal.allSteps(context);
+        context.sent().confirmed(sent);
         context.report().leftBehind(plan.leftBehind(), List.of());
-        
+
         List<Revision> carried = Backlog.carriedBy(sent.revision(), steps);
         boolean awaitsSystems =
                 backend.features().reportsDeliveries() && !plan.change().isEmpty();

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.tree.Edit;
@@ -47,13 +48,23 @@ final class ConfirmationGate {
         TargetSnapshot next = goal.to();
         Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
         boolean isUndo = marks.hasUndo(next.target(), from, next.revision());
+        List<LoggedChange> changes = isUndo ? goal.changes(context) : List.of();
         return new BackendChange.Marks(
                 EffectQuery.name(next),
                 isUndo,
                 backend.features().hasEffects() && marks.hasUnconfirmed(next.target(), next.revision()),
                 next.revision().value(),
-                isUndo ? deleted(goal.changes(context)) : List.of(),
-                !context.correctsDrift());
+                deleted(changes),
+                !context.correctsDrift(),
+                undoImports(changes));
+    }
+
+    /** The policy {@code adopt} would take in again what such an undo leaves. */
+    boolean undoImports(List<LoggedChange> changes) {
+        return !changes.isEmpty()
+                && backend.inspection().isPresent()
+                && context.connection().drift().policy() != ConnectionSettings.Drift.Policy.ADOPT
+                && changes.stream().allMatch(one -> one.lineage().isUndo() && one.isImportAt(context.id()));
     }
 
     /** The deletes that no undo on the way has to do with. */

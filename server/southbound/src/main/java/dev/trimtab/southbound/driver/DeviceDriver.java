@@ -293,7 +293,8 @@ final class DeviceDriver implements Driver {
     private Outcome confirmed(Goal goal, Plan plan, Evidence own, boolean hadDoubts) throws InterruptedException {
         TargetSnapshot sent = goal.to();
         boolean isRepeated = ofParts == null && goal.isRepeated(context);
-        List<Backlog.Step> steps = goal.allSteps(context); remember(goal, plan, own);
+        List<Backlog.Step> steps = goal.allSteps(context);
+        remember(goal, plan, own);
         recorder.add(setAside.confirmed(sent).stream().flatMap(entry -> results(entry, own.status(), own.remark())));
         Evidence evidence = ofParts == null ? own : ofParts.and(own);
         ofParts = setAside.isSearching() ? evidence : null;
@@ -305,7 +306,8 @@ final class DeviceDriver implements Driver {
                     .map(why -> UNTIMED + " (" + why + ")")
                     .orElse("");
             recorder.confirmed(
-                    goal, steps,
+                    goal,
+                    steps,
                     evidence,
                     untimed,
                     setAside.entries().stream()

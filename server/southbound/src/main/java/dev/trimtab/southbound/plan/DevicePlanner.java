@@ -1,7 +1,6 @@
 package dev.trimtab.southbound.plan;
 
 import dev.trimtab.claims.Claims;
-import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.tree.Edit;
@@ -21,7 +20,6 @@ import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,19 +27,10 @@ import java.util.Set;
 public record DevicePlanner(BackendContext context, Backend backend, long term) {
     /** Compares the device with a configuration, and with the imports that have followed it: those count as delivered. */
     public Observed observe(TargetSnapshot configuration, boolean isWhole, DeviceReads reads) {
-        TargetSnapshot now = context.targets()
-                .find(configuration.target())
-                .map(TargetView::snapshot)
-                .orElse(configuration);
-        List<Edit> imported = context.log().between(Optional.of(configuration.revision()), now, Map.of()).stream()
-                .filter(change -> change.isImportAt(context.id())
-                        && change.change().model().equals(configuration.model().id()))
-                .flatMap(change -> change.edits().stream())
-                .toList();
         Scope shared = isWhole ? Scope.WHOLE : Scope.OURS;
         return DeviceComparison.of(
                 context,
-                Nodes.written(configuration, imported),
+                context.withImports(configuration),
                 backend,
                 reads,
                 context.connection().exclusive() ? Scope.EXCLUSIVE : shared);

@@ -246,6 +246,14 @@ public final class Replay {
                     }
                     return false;
                 }));
+        // A node that the device hides was not absent just because the read showed nothing.
+        changed.walk(at -> {
+            boolean isHidden = isUndone.test(at.path()) && context.memory().hides(at.path());
+            if (isHidden) {
+                leaveAlone(at.path());
+            }
+            return !isHidden;
+        });
     }
 
     /** Keeps a node from being deleted, since it is unknown what the device had there. */

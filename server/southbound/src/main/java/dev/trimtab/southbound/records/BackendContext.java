@@ -1,6 +1,7 @@
 package dev.trimtab.southbound.records;
 
 import dev.trimtab.claims.Claims;
+import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.target.ConnectionSettings;
@@ -15,9 +16,11 @@ import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.ApplyObserver;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.state.Accounting;
 import dev.trimtab.southbound.state.StateReport;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -72,5 +75,20 @@ public record BackendContext(
     /** Whether a new session gets the whole configuration, unless the backend shows that it has it. */
     public boolean correctsDrift() {
         return connection.drift().policy() == Policy.CORRECT;
+    }
+
+    /** A configuration with the imports from this backend that have followed it. Those count as delivered. */
+    public TargetSnapshot withImports(TargetSnapshot configuration) {
+        TargetSnapshot now =
+                targets.find(configuration.target()).map(TargetView::snapshot).orElse(configuration);
+        return Nodes.written(
+                configuration,
+                log.between(Optional.of(configuration.revision()), now, Map.of()).stream()
+                        .filter(change -> change.isImportAt(id)
+                                && change.change()
+                                        .model()
+                                        .equals(configuration.model().id()))
+                        .flatMap(change -> change.edits().stream())
+                        .toList());
     }
 }

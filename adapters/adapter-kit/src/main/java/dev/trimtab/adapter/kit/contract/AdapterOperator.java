@@ -55,7 +55,7 @@ final class AdapterOperator implements Operator {
                     .apply(
                             TARGET,
                             harness.configuration(configured),
-                            new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), true));
+                            new ChangeInfo(Optional.empty(), isUndo, false, 0, Set.of(), true, false));
             failure = null;
         } catch (BackendException e) {
             failure = e;

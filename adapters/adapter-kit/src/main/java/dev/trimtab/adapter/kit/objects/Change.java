@@ -121,11 +121,11 @@ final class Change {
         return part(wanted, ledger, system, Set.of(Wanted.UNKNOWN));
     }
 
-    /** Has the systems that refused their part take its suspensions. Returns whether one did. */
+    /** After a refusal, sends the suspensions that the systems lack. Returns whether one did. */
     boolean suspend(ConfigNode configuration) {
         boolean isSent = false;
         for (URI system : ledger.presentSystems()) {
-            isSent |= failures.get(system) instanceof BackendRefusedException
+            isSent |= !(failures.get(system) instanceof BackendUnavailableException)
                     && systems.apply(system).system().suspend(target, configuration);
         }
         return isSent;
@@ -215,7 +215,7 @@ final class Change {
     private void tell(URI system, List<WantedObject> part) {
         Watched watched = systems.apply(system);
         try {
-            watched.system().apply(target, part, info.transaction());
+            watched.system().apply(target, part, info);
         } catch (BackendException e) {
             failures.put(system, e);
         } finally {

@@ -64,7 +64,10 @@ record Comparison(SystemClient client) {
         List<JsonPointer> members = members(JsonPointer.empty(), object.body(), held)
                 .limit(MEMBERS_MAX)
                 .toList();
-        if (client.hasSecrets(key.kind()) || members.isEmpty()) {
+        if (members.isEmpty()
+                || members.stream()
+                        .anyMatch(member ->
+                                member.matches() || client.hasSecrets(key.kind(), member.getMatchingProperty()))) {
             return Optional.of(difference(
                     object.origin(),
                     key + " with other values" + (members.isEmpty() ? "" : " at " + members),

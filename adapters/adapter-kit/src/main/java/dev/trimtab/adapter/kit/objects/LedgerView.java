@@ -2,6 +2,7 @@ package dev.trimtab.adapter.kit.objects;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.TransactionInfo;
 import dev.trimtab.adapter.kit.objects.LedgerEntry.Adoption;
 import dev.trimtab.adapter.kit.objects.LedgerEntry.Borrowed;
@@ -219,6 +220,14 @@ sealed class LedgerView permits Ledger {
     /** What the system accepted; empty while that is in doubt. */
     synchronized Optional<JsonNode> accepted(ObjectKey key) {
         return Optional.ofNullable(entries.get(key)).map(LedgerEntry::accepted);
+    }
+
+    /** Whether a change leaves an object unwritten, so that what an import has taken in is drift again. */
+    synchronized boolean isLeftAsItIs(WantedObject object, ChangeInfo change) {
+        return change.undoesImport()
+                && acceptedObject(object.key())
+                        .filter(held -> held.origin().equals(object.origin()))
+                        .isPresent();
     }
 
     /** As {@link #accepted}, with its system and origin. */

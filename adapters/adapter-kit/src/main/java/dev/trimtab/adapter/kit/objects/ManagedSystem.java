@@ -94,12 +94,16 @@ final class ManagedSystem implements AutoCloseable {
     }
 
     /** Makes the system and what is behind it hold exactly these objects of a target. */
-    void apply(TargetId target, List<WantedObject> wanted, Optional<TransactionInfo> transaction)
-            throws BackendException {
+    void apply(TargetId target, List<WantedObject> wanted, ChangeInfo change) throws BackendException {
+        Optional<TransactionInfo> transaction = change.transaction();
         Ledger ledger = ledgers.of(target);
         lock.lock();
         try {
-            boolean isTold = writer.reach(target, ledger.goal(address, wanted, transaction));
+            Goal goal = ledger.goal(address, wanted, transaction);
+            goal.objects().stream()
+                    .filter(object -> ledger.isLeftAsItIs(object, change))
+                    .forEach(ledger::noteAccepted);
+            boolean isTold = writer.reach(target, goal);
             unfinished.remove(target);
             if (isTold) {
                 health.changed(target, address, readiness(target, wanted));

@@ -234,7 +234,12 @@ public final class ObjectsBackend implements Backend {
             failed.put(target, now);
             refused.put(target, new RefusedChange(wanted, change, ledgers.of(target)));
             throw new BackendRefusedException(
-                    e.reason() + (hasSuspended ? "; its suspensions are in effect all the same" : ""),
+                    e.reason()
+                            + (now.values().stream()
+                                            .allMatch(one -> !one.refusedNodes().isEmpty())
+                                    ? "; the other objects are applied"
+                                    : "")
+                            + (hasSuspended ? "; its suspensions are in effect all the same" : ""),
                     before != null && before.entrySet().containsAll(now.entrySet()));
         }
         configurations.put(target, configuration.json());
@@ -309,7 +314,12 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration, boolean isUndo) {
-        return new Previews(client.forTarget(target), target, ledgers.of(target), hosts, isUndo)
+        return preview(target, configuration, new ChangeInfo(Optional.empty(), isUndo, false));
+    }
+
+    @Override
+    public List<Preview> preview(TargetId target, Configuration configuration, ChangeInfo change) {
+        return new Previews(client.forTarget(target), target, ledgers.of(target), hosts, change)
                 .of(translator(target).preview(configuration.json()));
     }
 

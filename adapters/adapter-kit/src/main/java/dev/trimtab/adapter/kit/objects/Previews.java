@@ -3,6 +3,7 @@ package dev.trimtab.adapter.kit.objects;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Preview;
 import dev.trimtab.model.TargetId;
 import java.net.URI;
@@ -23,10 +24,10 @@ final class Previews {
     private final TargetId target;
     private final Ledger ledger;
     private final AllowedHosts hosts;
-    private final boolean isUndo;
+    private final ChangeInfo change;
 
-    Previews(SystemClient client, TargetId target, Ledger ledger, AllowedHosts hosts, boolean isUndo) {
-        this.isUndo = isUndo;
+    Previews(SystemClient client, TargetId target, Ledger ledger, AllowedHosts hosts, ChangeInfo change) {
+        this.change = change;
         this.target = target;
         this.hosts = hosts;
         this.client = client;
@@ -69,6 +70,7 @@ final class Previews {
             hosts.require(target, endpoint);
             List<WantedObject> puts = plan.puts().stream()
                     .filter(object -> object.key().endpoint().equals(endpoint))
+                    .filter(object -> !ledger.isLeftAsItIs(object, change))
                     .toList();
             List<ObjectKey> deletes = leaving.getOrDefault(false, List.of()).stream()
                     .filter(key -> key.endpoint().equals(endpoint))
@@ -127,7 +129,7 @@ final class Previews {
 
     private boolean isReleased(ObjectKey key) {
         return ledger.ownership(key)
-                .filter(own -> !own.provenance().isDeletedOnRemoval(isUndo || ledger.isUndone(key)))
+                .filter(own -> !own.provenance().isDeletedOnRemoval(change.isUndo() || ledger.isUndone(key)))
                 .isPresent();
     }
 

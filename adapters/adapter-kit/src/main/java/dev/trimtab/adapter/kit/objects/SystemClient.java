@@ -128,8 +128,8 @@ public interface SystemClient extends AutoCloseable {
         return accepted;
     }
 
-    /** Whether the bodies of a kind may have secrets. Drift, previews and the audit log then name their members without values. */
-    default boolean hasSecrets(ObjectKind kind) {
+    /** Whether a member at the top of a body may have secrets. Drift, previews and the audit log then name it without its value. */
+    default boolean hasSecrets(ObjectKind kind, String member) {
         return true;
     }
 

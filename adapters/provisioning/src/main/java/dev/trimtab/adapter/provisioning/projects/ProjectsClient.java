@@ -42,7 +42,7 @@ final class ProjectsClient implements SystemClient {
     }
 
     @Override
-    public boolean hasSecrets(ObjectKind kind) {
+    public boolean hasSecrets(ObjectKind kind, String member) {
         return false;
     }
 

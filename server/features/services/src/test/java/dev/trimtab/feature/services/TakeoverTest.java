@@ -1,8 +1,5 @@
 package dev.trimtab.feature.services;
 
-import dev.trimtab.model.Path;
-import dev.trimtab.model.TargetId;
-
 import static dev.trimtab.feature.services.Lab.ADMIN;
 import static dev.trimtab.feature.services.Lab.ALICE;
 import static dev.trimtab.feature.services.Lab.delete;
@@ -15,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -69,13 +68,20 @@ class TakeoverTest {
                         "detach core/vlan[id=7]/mtu 1400");
     }
 
-    @Test void deletingADetachedInstanceNamesTheValuesThatItFrees() {
-lab.commit(net("a", "{'vlan':7}"), net("b", "{'vlan':8}"));
-lab.commit(put("acme", "/net[name=a]/service/mode", "'detached'"));
+    @Test
+    void deletingADetachedInstanceNamesTheValuesThatItFrees() {
+        lab.commit(net("a", "{'vlan':7}"), net("b", "{'vlan':8}"));
+        lab.commit(put("acme", "/net[name=a]/service/mode", "'detached'"));
 
-assertThat(lab.commit(new Operation.Delete(new TargetId("acme"), Path.parse("/net"))).notices().warnings()).singleElement().asString().contains("/net[name=a]", "number 100 becomes free"); }
+        assertThat(lab.commit(new Operation.Delete(new TargetId("acme"), Path.parse("/net")))
+                        .notices()
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains("/net[name=a]", "number 100 becomes free");
+    }
 
-@Test
+    @Test
     void onlyAnAdministratorAdoptsAValueFromOutsideThePool() {
         Operation order = net("a", "{'vlan':7,'number':5,'service':{'adopt':true}}");
         assertThat(lab.refusal(ALICE, order)).contains("not from the pool");

@@ -224,6 +224,7 @@ final class GnmiBackend implements Backend {
                     .setRevision(marks.revision())
                     .addAllDeleted(marks.deleted().stream().map(Path::toString).toList())
                     .setReportsDrift(marks.reportsDrift())
+                    .setUndoesImport(marks.undoesImport())
                     .build()));
         }
         if (withTerm) {
