@@ -747,6 +747,7 @@ components:
               status: {type: string, enum: [in-sync, waiting, refused, unreachable, not-verified]}
               since: {type: string, format: date-time}
               reason: {type: string, description: In the system's own words where it gave any.}
+              cause: {type: string, description: 'A code for a refused change, such as `login` or `access`.'}
               address: {type: string}
               left-behind:
                 type: array

@@ -12,6 +12,19 @@ public final class BackendRefusedException extends BackendException {
 
     private final boolean isRepeated;
     private final transient Set<Path> nodes;
+    private final Cause code;
+
+    /** What is refused, for programs. */
+    public enum Cause {
+        CONFIGURATION,
+        LOGIN,
+        /** The target's {@code adapter-access} does not allow the system. */
+        ACCESS
+    }
+
+    public BackendRefusedException(Cause code, String reason) {
+        this(code, reason, false, Set.of());
+    }
 
     public BackendRefusedException(String reason) {
         this(reason, false);
@@ -19,13 +32,14 @@ public final class BackendRefusedException extends BackendException {
 
     /** A refusal of which it is known whether it {@linkplain #isRepeated is repeated}. */
     public BackendRefusedException(String reason, boolean isRepeated) {
-        this(reason, isRepeated, Set.of());
+        this(Cause.CONFIGURATION, reason, isRepeated, Set.of());
     }
 
-    private BackendRefusedException(String reason, boolean isRepeated, Set<Path> nodes) {
+    private BackendRefusedException(Cause code, String reason, boolean isRepeated, Set<Path> nodes) {
         super(reason, null);
         this.isRepeated = isRepeated;
         this.nodes = nodes;
+        this.code = code;
     }
 
     /**
@@ -38,6 +52,7 @@ public final class BackendRefusedException extends BackendException {
         List<String> all = reasons.values().stream().distinct().sorted().toList();
         int named = Math.min(all.size(), NAMED_MAX);
         return new BackendRefusedException(
+                Cause.CONFIGURATION,
                 String.join("; ", all.subList(0, named))
                         + (all.size() > named ? "; and " + (all.size() - named) + " more" : ""),
                 false,
@@ -52,5 +67,9 @@ public final class BackendRefusedException extends BackendException {
     /** Whether only what was refused before is refused again: the systems have all that is new since the previous call. */
     public boolean isRepeated() {
         return isRepeated;
+    }
+
+    public Cause code() {
+        return code;
     }
 }

@@ -217,6 +217,9 @@ public final class SystemsHealth {
             if (!health.reason.isEmpty()) {
                 entry.put("reason", health.reason);
             }
+            if (health.refusal != null && health.reason.equals(shortened(health.refusal.reason()))) {
+                entry.put("cause", health.refusal.code().name().toLowerCase(Locale.ROOT));
+            }
             entry.put("address", system.toString());
             leftBehind
                     .getOrDefault(target, Map.of())

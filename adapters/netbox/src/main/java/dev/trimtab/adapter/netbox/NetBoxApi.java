@@ -189,6 +189,7 @@ final class NetBoxApi implements AutoCloseable {
                 .send(method, URI.create(url() + "/api/" + path), body, Optional.of(authorization(credentials)));
         if (answer.status() == 401 || answer.status() == 403) {
             throw new BackendRefusedException(
+                    BackendRefusedException.Cause.LOGIN,
                     "NetBox does not accept the token of the credentials " + settings.credentials() + " for " + method
                             + " " + path.replaceFirst("\\?.*", "") + ": " + answer.reason());
         }

@@ -108,7 +108,9 @@ final class Onos implements AutoCloseable {
         Answer answer = http.client(login)
                 .send(method, URI.create(onos + path), body, credentials == null ? Optional.empty() : basic(login));
         if (answer.status() == 401) {
-            throw new BackendRefusedException(onos + " wants another login; see the backend's option credentials");
+            throw new BackendRefusedException(
+                    BackendRefusedException.Cause.LOGIN,
+                    onos + " wants another login; see the backend's option credentials");
         }
         return answer;
     }

@@ -138,7 +138,10 @@ public final class StoreFormat {
         Instant time = result.time();
         out.writeLong(time.getEpochSecond());
         out.writeInt(time.getNano());
-        out.writeUTF(result.message());
+        // The prefix is the stored code of "differs": a node of an earlier release would refuse another status.
+        boolean lacksCode = result.status() == TargetResult.Status.DIFFERS
+                && !result.message().startsWith(TargetResult.NOT_AS_SENT);
+        out.writeUTF((lacksCode ? TargetResult.NOT_AS_SENT : "") + result.message());
         if (result.undoneBy() > 0) {
             out.writeLong(result.undoneBy());
         }

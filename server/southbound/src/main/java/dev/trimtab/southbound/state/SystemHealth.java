@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * How one system behind an adapter is.
  *
- * @param leaves what else the adapter says, as {@code trimtab-adapter} has it: {@code since}, {@code reason}, {@code address}
+ * @param leaves what else the adapter says, as {@code trimtab-adapter} has it: {@code since}, {@code reason}, {@code cause}, {@code address}
  * @param leftBehind objects that the adapter found with its mark, and leaves alone
  * @param alarms the leaves of each entry of that list
  */
@@ -69,7 +69,7 @@ record SystemHealth(
         return new SystemHealth(
                 name,
                 Status.of(told.path("status").asText()),
-                Stream.of("since", "reason", "address")
+                Stream.of("since", "reason", "cause", "address")
                         .filter(told::has)
                         .collect(Collectors.toMap(
                                 leaf -> leaf, leaf -> told.path(leaf).asText())),

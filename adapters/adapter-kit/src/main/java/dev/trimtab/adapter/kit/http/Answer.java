@@ -40,7 +40,9 @@ public record Answer(URI uri, int status, byte[] body, HttpHeaders headers) {
      */
     public Answer orRefuse(String what) throws BackendRefusedException {
         if (!isSuccess()) {
-            throw new BackendRefusedException(what + " was refused with " + status + ": " + reason());
+            throw new BackendRefusedException(
+                    status == 401 ? BackendRefusedException.Cause.LOGIN : BackendRefusedException.Cause.CONFIGURATION,
+                    what + " was refused with " + status + ": " + reason());
         }
         return this;
     }

@@ -130,7 +130,7 @@ record SystemWriter(
             }
         }
         takeBack(target);
-        return new BackendRefusedException(last.reason());
+        return new BackendRefusedException(last.code(), last.reason());
     }
 
     /** What fails is tried again with the server's next Set. */

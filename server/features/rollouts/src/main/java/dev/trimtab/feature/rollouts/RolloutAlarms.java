@@ -29,6 +29,10 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
             new AlarmType("rollout-stalled", "Mend what it waits for and resume it, or abort it.");
     private static final AlarmType WENT_BACK = new AlarmType(
             "rollout-went-back", "Mend the cause and start it again, or close this alarm. It clears after a week.");
+
+    /** In the memo of a step that waits for a hold, a window or the soak time. */
+    static final String PLANNED = "isPlanned";
+
     private static final Duration STALLED_AFTER = Duration.ofHours(1);
     private static final Duration REMEMBERED = Duration.ofDays(7);
 
@@ -94,9 +98,12 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
     /** What it waits for, unless that is a person, a hold, a window or the soak time. */
     private static Optional<String> unplannedWait(Instance instance) {
         State.Pending pending = instance.state().pending();
-        if (pending == null || !(pending.effect() instanceof Effect.Call call)) {
+        if (pending == null
+                || !(pending.effect() instanceof Effect.Call call)
+                || call.memo().path(PLANNED).asBoolean()) {
             return Optional.empty();
         }
+        // An approval, and a wait that an earlier release has stored, have only their words.
         return Optional.of(call.waitingFor().isEmpty() ? call.function() : call.waitingFor())
                 .filter(what -> Stream.of("the soak time", "the next window", "the end of a hold", "the approval")
                         .noneMatch(what::startsWith));

@@ -90,7 +90,7 @@ public final class RolloutSteps {
         HealthCheck check = check(Set.of());
         return blocked(check)
                 .or(() -> alarmAtStart().map(reason -> await(check.memo(), reason)))
-                .or(() -> closedWindow().map(reason -> await(check.memo(), reason)))
+                .or(() -> closedWindow().map(reason -> await(check.memo().put(RolloutAlarms.PLANNED, true), reason)))
                 .orElseGet(() -> start(wave, check.answer()));
     }
 
@@ -159,7 +159,9 @@ public final class RolloutSteps {
         }
         next.put("wasReady", true).put("soakEnds", end.toString());
         if (call.now().isBefore(end)) {
-            return await(next, "the soak time, until " + end.truncatedTo(ChronoUnit.SECONDS));
+            return await(
+                    next.put(RolloutAlarms.PLANNED, true),
+                    "the soak time, until " + end.truncatedTo(ChronoUnit.SECONDS));
         }
         List<String> stale = subject.policy().soakTime().isZero() ? List.of() : notObservedSince(end);
         return stale.isEmpty()
@@ -269,7 +271,9 @@ public final class RolloutSteps {
             return new Done(answer(answer, Rollout.Stage.DONE, skipped), "");
         }
         if (skipped.size() == rollout.skipped().size()) {
-            return await(answer, closed.orElse(HealthCheck.names(skipped.keySet()) + " to catch up"));
+            return await(
+                    answer.put(RolloutAlarms.PLANNED, closed.isPresent()),
+                    closed.orElse(HealthCheck.names(skipped.keySet()) + " to catch up"));
         }
         List<String> names = names(started.stream());
         notReached(catchingUp(answer, skipped), unconfirmed(skipped.keySet()))
@@ -354,7 +358,10 @@ public final class RolloutSteps {
         }
         return check.waitingFor()
                 .or(() -> subject.hold().map(RolloutSteps::endOf))
-                .map(reason -> await(check.memo(), reason));
+                .map(reason -> await(
+                        check.memo()
+                                .put(RolloutAlarms.PLANNED, check.waitingFor().isEmpty()),
+                        reason));
     }
 
     private static String endOf(String hold) {

@@ -121,6 +121,7 @@ final class ListedAccess implements Access {
 
     private static BackendRefusedException refusal(String list, String value) {
         return new BackendRefusedException(
+                BackendRefusedException.Cause.ACCESS,
                 value + " is not allowed: an administrator can add it to the target's adapter-access/" + list);
     }
 }

@@ -53,9 +53,12 @@ public final class BackendAlarms implements AlarmSource {
     /** A system that has no URL, such as {@code fleet-manager:main}. */
     private static final Pattern KIND_AND_NAME = Pattern.compile("([a-z-]+):([^/]+)");
 
-    /** How adapters word a refused login. They report one status for all refusals, so only the reason tells. */
+    /** How adapters word a refused login. */
     private static final Pattern LOGIN =
             Pattern.compile("(refused with|answered) 401\\b|wants another login|does not accept the token");
+
+    private static final String BLOCKED = "is blocked by Trimtab's allow-list";
+    private static final String NO_LOGIN = "refuses the login";
 
     private final Targets targets;
     private final InstantSource clock;
@@ -287,8 +290,7 @@ public final class BackendAlarms implements AlarmSource {
                 case "unreachable" ->
                     findings.raise(ofSystem(AlarmType.BACKEND_UNREACHABLE, id, subject + " is unavailable", system));
                 case "refused" ->
-                    findings.raise(ofSystem(
-                            AlarmType.BACKEND_REFUSED, id, subject + " " + refusal(system.text("reason")), system));
+                    findings.raise(ofSystem(AlarmType.BACKEND_REFUSED, id, subject + " " + refusal(system), system));
                 case "waiting" -> add(unknown.passing, id, AlarmType.BACKEND_UNREACHABLE, AlarmType.BACKEND_REFUSED);
                 default -> {}
             }
@@ -348,11 +350,20 @@ public final class BackendAlarms implements AlarmSource {
         }
     }
 
+    private static String refusal(DataNode system) {
+        return switch (system.text("cause")) {
+            case "access" -> BLOCKED;
+            case "login" -> NO_LOGIN;
+            default -> refusal(system.text("reason"));
+        };
+    }
+
+    /** For an adapter that gives no code. */
     static String refusal(String reason) {
         if (reason.contains("the target's adapter-access/")) {
-            return "is blocked by Trimtab's allow-list";
+            return BLOCKED;
         }
-        return LOGIN.matcher(reason).find() ? "refuses the login" : "refuses the configuration";
+        return LOGIN.matcher(reason).find() ? NO_LOGIN : "refuses the configuration";
     }
 
     static String page(TargetId target) {
