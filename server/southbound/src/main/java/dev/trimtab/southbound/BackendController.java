@@ -35,13 +35,11 @@ import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.driver.Drivers;
 import dev.trimtab.southbound.driver.EffectQuery;
 import dev.trimtab.southbound.driver.Mastership;
-import dev.trimtab.southbound.driver.Outcome;
 import dev.trimtab.southbound.driver.Releases;
 import dev.trimtab.southbound.driver.SetAside;
 import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
-import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.reconcile.Reconciler;
@@ -351,14 +349,7 @@ final class BackendController implements Controller {
         session = new Session(parts.backend(), parts.context().sent(), drivers, drift);
         Supervised driftCheck = shared.supervisor().start(drift);
         try (drivers) {
-            new Reconciler(
-                            parts,
-                            drivers,
-                            drift,
-                            hold,
-                            turn,
-                            outcome -> confirmed(outcome, parts.backend(), supervision))
-                    .run();
+            new Reconciler(parts, drivers, drift, hold, turn, () -> confirmed(supervision)).run();
         } finally {
             driftCheck.cancel();
             drift.end();
@@ -366,16 +357,9 @@ final class BackendController implements Controller {
         }
     }
 
-    private void confirmed(Outcome.Confirmed outcome, Backend backend, Context supervision) {
+    private void confirmed(Context supervision) {
         supervision.succeeded();
         shared.telemetry().initialSync().confirmed(id.target());
-        shared.corrections()
-                .record(
-                        id,
-                        outcome.goal().to().model(),
-                        outcome.plan().corrected(),
-                        outcome.goal().waiting().requester(),
-                        new HashedLeaves(backend.habits(), connection.drift()));
     }
 
     /** The revisions that the backend may hold; null for an ended controller, which must not take them from its successor. */

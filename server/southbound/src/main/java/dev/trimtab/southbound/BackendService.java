@@ -121,7 +121,7 @@ public final class BackendService {
                 .flatMap(target -> reads.find(principal, Action.READ, target).stream())
                 .filter(target -> target.view().snapshot().transaction() > 0)
                 .map(target -> awaitPresent(target, Duration.ofNanos(end - System.nanoTime())))
-                .map(this::unlessDrifted)
+                .map(this::asOfNow)
                 .filter(result -> switch (result.status()) {
                     case PENDING, REFUSED -> true;
                     case DIFFERS ->
@@ -132,16 +132,22 @@ public final class BackendService {
                 .toList();
     }
 
-    private TargetResult unlessDrifted(TargetResult result) {
-        return result.status() == TargetResult.Status.APPLIED && backends.hasDrifted(result.target())
-                ? new TargetResult(
-                        result.target(),
-                        result.index(),
-                        result.revision(),
-                        TargetResult.Status.DIFFERS,
-                        result.time(),
-                        "the backend has drifted; see 'trimtab drift " + result.target() + "'")
-                : result;
+    /** The last transaction may have arrived while an earlier one is refused, or before the backend has drifted. */
+    private TargetResult asOfNow(TargetResult last) {
+        TargetId target = last.target();
+        boolean isRefusing = backends.isRefusing(target);
+        if (last.status() != TargetResult.Status.APPLIED || !(isRefusing || backends.hasDrifted(target))) {
+            return last;
+        }
+        return new TargetResult(
+                target,
+                last.index(),
+                last.revision(),
+                isRefusing ? TargetResult.Status.REFUSED : TargetResult.Status.DIFFERS,
+                last.time(),
+                isRefusing
+                        ? "an earlier change is still refused; see 'trimtab targets " + target + "'"
+                        : "the backend has drifted; see 'trimtab drift " + target + "'");
     }
 
     /** The transaction may be somebody else's, so its reason is for readers of the whole target. */

@@ -33,7 +33,7 @@ public interface Backends {
 
     /** Whether one of its backends has refused the last Set, and is not being sent another. */
     default boolean isRefusing(TargetId target) {
-        return true;
+        return false;
     }
 
     /** Compares each of the target's backends with what it was given. Changes nothing. */

@@ -125,7 +125,7 @@ class RemovedTargetTest {
                                     parts, drivers, (_, _, _) -> {}, hold, new Corrections(_ -> {}, TestServer.ADMIN)),
                             hold,
                             new Pacer(1, Duration.ofSeconds(1)).turn(),
-                            _ -> {})
+                            () -> {})
                     .run();
 
             assertThat(backlog.isClosed()).isTrue();

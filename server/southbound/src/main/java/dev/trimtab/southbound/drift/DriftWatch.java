@@ -27,6 +27,7 @@ import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.ReportedDrift;
 import dev.trimtab.southbound.plan.Backlog;
+import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
@@ -316,6 +317,20 @@ public final class DriftWatch implements Controller {
         };
     }
 
+    /** Writes the drift that a round has overwritten to the audit log. */
+    public void audit(Goal goal, List<Edit> corrected) {
+        audit(goal.to(), corrected, goal.waiting().requester());
+    }
+
+    private void audit(TargetSnapshot given, List<Edit> corrected, @Nullable Principal requester) {
+        corrections.record(
+                context.id(),
+                given.model(),
+                corrected,
+                requester,
+                new HashedLeaves(backend.habits(), context.connection().drift()));
+    }
+
     /** An adapter checks its systems more often than this watch, and corrects them if the policy says so. */
     private void auditOwnCorrections() {
         Systems systems = backend.systems().orElse(null);
@@ -325,12 +340,7 @@ public final class DriftWatch implements Controller {
                 && backend.session() != 0
                 && Observed.of(() -> ReportedDrift.of(context, given, systems.takeCorrections()))
                         instanceof Observed.Compared done) {
-            corrections.record(
-                    context.id(),
-                    given.model(),
-                    done.correctable(true),
-                    null,
-                    new HashedLeaves(backend.habits(), context.connection().drift()));
+            audit(given, done.correctable(true), null);
         }
     }
 

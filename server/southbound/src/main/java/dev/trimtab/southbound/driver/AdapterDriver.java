@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     private final BackendContext context;
     private final Backend backend;
 
+    private final Backlog backlog;
     private final Releases releases;
     private final ChangePlanner planner;
     private final ChangeSender sender;
@@ -64,7 +66,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
     AdapterDriver(Drivers.Parts parts, Releases releases) {
         this.context = parts.context();
         this.backend = parts.backend();
-        Backlog backlog = parts.backlog();
+        this.backlog = parts.backlog();
         this.releases = releases;
         this.planner = new ChangePlanner(context, parts.term());
         this.sender = new ChangeSender(context, backend);
@@ -77,14 +79,14 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     /** An adapter in a process of its own may also have got another configuration from somebody else. */
     @Override
-    public Observed observe(TargetSnapshot configuration, boolean isHeld) {
+    public Observed observe(TargetSnapshot configuration, boolean isUnsent) {
         Systems systems = backend.systems().orElse(null);
         if (systems == null) {
-            return isHeld
+            return isUnsent
                     ? new Observed.Unknown(Cause.UNREADABLE, "this adapter cannot compare its systems")
                     : accepted(configuration);
         }
-        if (!isHeld
+        if (!isUnsent
                 && context.connection().adapter() == null
                 && backend.inspection().isEmpty()
                 && accepted(configuration) instanceof Observed.Compared found
@@ -95,7 +97,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 context,
                 configuration,
                 systems.observe(
-                        isHeld
+                        isUnsent
                                 ? JsonWriter.text(
                                         configuration.model().root(),
                                         context.withImports(configuration).root())
@@ -231,11 +233,24 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 null);
     }
 
+    /** After a refusal, an object may be as the confirmed or as the refused configuration has it. Only what is neither is drift. */
     private List<Edit> drift(Goal goal) {
         TargetSnapshot confirmed = context.sent().confirmed().orElse(null);
-        return goal.waiting().whole()
-                        && confirmed != null
-                        && observe(confirmed, goal.known().applied() == null) instanceof Observed.Compared found
+        if (!goal.waiting().whole() || confirmed == null) {
+            return List.of();
+        }
+        if (!goal.known().hasRefused()) {
+            return differences(confirmed, goal.known().applied() == null);
+        }
+        Set<Path> notAsConfirmed =
+                differences(confirmed, true).stream().map(Edit::path).collect(Collectors.toSet());
+        return differences(goal.to(), true).stream()
+                .filter(edit -> notAsConfirmed.contains(edit.path()))
+                .toList();
+    }
+
+    private List<Edit> differences(TargetSnapshot configuration, boolean isUnsent) {
+        return observe(configuration, isUnsent) instanceof Observed.Compared found
                 ? found.correctable(true)
                 : List.of();
     }
@@ -267,16 +282,16 @@ final class AdapterDriver implements Driver, AutoCloseable {
         }
         confirmed(goal, plan);
         boolean leavesDrift = change.marks() != null && change.marks().undoesImport() && !context.correctsDrift();
-        return new Outcome.Confirmed(
-                goal, plan.correcting(corrected(goal, plan)), leavesDrift ? Observed.Unknown.UNCOMPARED : null, true);
+        return new Outcome.Confirmed(goal, plan, leavesDrift ? Observed.Unknown.UNCOMPARED : null, true);
     }
 
-    /** An adapter leaves alone what it cannot understand, so not all drift that was found is gone. */
-    private List<Edit> corrected(Goal goal, Plan plan) {
+    /** An adapter leaves alone what it cannot understand, and corrects the rest even if it refuses some objects. */
+    @Override
+    public List<Edit> corrected(Goal goal, Plan plan, boolean isRefused) {
         if (plan.corrected().isEmpty()
                 || backend.features().reportsDeliveries()
-                || !(observe(goal.to(), false) instanceof Observed.Compared left)) {
-            return plan.corrected();
+                || !(observe(goal.to(), isRefused || goal.known().hasRefused()) instanceof Observed.Compared left)) {
+            return Driver.super.corrected(goal, plan, isRefused);
         }
         Set<Edit> remaining = Set.copyOf(left.correctable(true));
         return plan.corrected().stream()
@@ -315,6 +330,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
             results.lostTrack();
         }
         recorder.refused(goal, String.valueOf(refusal.getMessage()), results::hasArrived);
+        if (goal.waiting().whole() && backend.systems().isPresent()) {
+            backlog.resent(); // or each retry would correct later edits too
+        }
         sequence.mergeWithNext(goal.to());
         return true;
     }

@@ -83,8 +83,8 @@ final class DeviceDriver implements Driver {
     }
 
     @Override
-    public Observed observe(TargetSnapshot configuration, boolean isHeld) {
-        return planner.observe(configuration, isHeld, new DeviceReads(backend));
+    public Observed observe(TargetSnapshot configuration, boolean isUnsent) {
+        return planner.observe(configuration, isUnsent, new DeviceReads(backend));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.trimtab.southbound.driver;
 
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * call them. The others belong to the reconciler. Source: ADR 130.
  */
 public interface Driver {
-    /** @param isHeld whether the backend is held, and so may never have got the configuration. It is then read whole */
-    Observed observe(TargetSnapshot configuration, boolean isHeld);
+    /** @param isUnsent whether the backend may never have got the configuration, as when it is held. It is then read whole */
+    Observed observe(TargetSnapshot configuration, boolean isUnsent);
 
     /** What an import would make of a configuration. */
     DeviceConfiguration discover(TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException;
@@ -55,6 +56,11 @@ public interface Driver {
     /** Sends a plan, and records the results of its transactions. */
     Outcome apply(Goal goal, Plan plan)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException;
+
+    /** The drift that a plan has overwritten, once the backend has answered. */
+    default List<Edit> corrected(Goal goal, Plan plan, boolean isRefused) {
+        return isRefused ? List.of() : plan.corrected();
+    }
 
     /**
      * Records a refusal.

@@ -31,7 +31,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,7 +66,7 @@ public final class Reconciler {
     /** Covers the connect and the first comparison of a session. */
     private final Pacer.Turn turn;
 
-    private final Consumer<Outcome.Confirmed> onConfirmed;
+    private final Runnable onConfirmed;
 
     private Known known = Known.NOTHING;
 
@@ -79,12 +78,7 @@ public final class Reconciler {
     private int failures;
 
     public Reconciler(
-            Drivers.Parts parts,
-            Drivers drivers,
-            DriftWatch drift,
-            Hold hold,
-            Pacer.Turn turn,
-            Consumer<Outcome.Confirmed> onConfirmed) {
+            Drivers.Parts parts, Drivers drivers, DriftWatch drift, Hold hold, Pacer.Turn turn, Runnable onConfirmed) {
         this.context = parts.context();
         this.backend = parts.backend();
         this.backlog = parts.backlog();
@@ -201,7 +195,7 @@ public final class Reconciler {
             throws BackendUnavailableException, InterruptedException {
         Optional<Outcome> resumed = driver.resume();
         if (resumed.isPresent()) {
-            return after(resumed.get());
+            return after(driver, resumed.get());
         }
         Backlog.Waiting waiting = backlog.waiting();
         TargetSnapshot from = known.applied();
@@ -232,21 +226,24 @@ public final class Reconciler {
             goal = driver.next(whole);
             Optional<Outcome.Waiting> obstacle = driver.obstacle(goal);
             if (obstacle.isPresent()) {
-                return after(obstacle.get());
+                return after(driver, obstacle.get());
             }
             plan = driver.plan(goal);
-            return after(driver.apply(goal, plan));
+            return after(driver, driver.apply(goal, plan));
         } catch (BackendRefusedException e) {
             known = e.isPartial() ? known.found(null) : known;
             boolean stands = driver.refused(goal, plan, e);
             context.sent().refused();
+            if (plan != null) {
+                drift.audit(goal, driver.corrected(goal, plan, true));
+            }
             return stands ? refused(goal, e) : again();
         }
     }
 
-    private long after(Outcome outcome) {
+    private long after(Driver driver, Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Confirmed confirmed -> confirmed(confirmed);
+            case Outcome.Confirmed confirmed -> confirmed(driver, confirmed);
             case Outcome.Waiting(String reason) -> {
                 if (!reason.isEmpty()) {
                     report.problem(reason);
@@ -267,9 +264,10 @@ public final class Reconciler {
         return 0;
     }
 
-    private long confirmed(Outcome.Confirmed outcome) {
+    private long confirmed(Driver driver, Outcome.Confirmed outcome) {
         Goal goal = outcome.goal();
         Plan plan = outcome.plan();
+        drift.audit(goal, driver.corrected(goal, plan, false));
         Revision revision = goal.to().revision();
         doubt = outcome.doubt() == null ? doubt : outcome.doubt();
         if (!context.lateSets().due(goal.now()).isEmpty()) {
@@ -280,7 +278,7 @@ public final class Reconciler {
         }
         known = Known.confirmed(goal.to());
         failures = 0;
-        onConfirmed.accept(outcome);
+        onConfirmed.run();
         if (!outcome.isComplete()) {
             backlog.resent();
             return again();

@@ -61,6 +61,9 @@ record Comparison(SystemClient client) {
         if (client.isHeld(object.body(), held)) {
             return Optional.empty();
         }
+        if (held.isEmpty()) {
+            return Optional.of(difference(object.origin(), key + ", empty or not understood", "as configured"));
+        }
         List<JsonPointer> members = members(JsonPointer.empty(), object.body(), held)
                 .limit(MEMBERS_MAX)
                 .toList();
