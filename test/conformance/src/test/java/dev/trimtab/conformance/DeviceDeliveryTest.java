@@ -150,7 +150,7 @@ class DeviceDeliveryTest {
 
     private static final class Interfaces extends DeviceOperator {
         private final SimulatedDevice device;
-        private int restarts;
+        private long restarts;
 
         Interfaces(Path folder, SimulatedDevice device) {
             super(folder, device.port());

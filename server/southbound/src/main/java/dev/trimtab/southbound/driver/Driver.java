@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * call them. The others belong to the reconciler. Source: ADR 130.
  */
 public interface Driver {
-    /** @param isUnsent whether the backend may never have got the configuration, as when it is held. It is then read whole */
+    /**
+     * Compares the backend with a configuration.
+     *
+     * @param isUnsent whether the backend may never have got the configuration, as when it is held. It is then read whole
+     */
     Observed observe(TargetSnapshot configuration, boolean isUnsent);
 
     /** What an import would make of a configuration. */
