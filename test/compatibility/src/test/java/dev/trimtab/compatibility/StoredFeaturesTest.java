@@ -121,6 +121,10 @@ class StoredFeaturesTest {
 
     @Test
     void deviceGetsTheUndoWithTheStoredCredentials() throws IOException {
+        awaitUndoAtTheDevice();
+    }
+
+    private static void awaitUndoAtTheDevice() throws IOException {
         try (Ncclient device = backends.device().client()) {
             await().untilAsserted(() ->
                     assertThat(device.read("running", "//radio/power")).containsExactly("10"));
@@ -130,7 +134,7 @@ class StoredFeaturesTest {
     @Test
     void undoOfAStoredImportLeavesTheDeviceAlone() throws IOException {
         assumeTrue(release == Release.VERSION_0_5_0, "earlier recordings have no import");
-        deviceGetsTheUndoWithTheStoredCredentials();
+        awaitUndoAtTheDevice();
         JsonNode imported =
                 find(expected("transactions").required("transactions"), "comment", "imported from the backend");
 

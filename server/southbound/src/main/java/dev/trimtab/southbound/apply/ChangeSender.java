@@ -56,7 +56,11 @@ public final class ChangeSender {
         context.report().arbitration(backend.arbitrates());
     }
 
-    /** @param commit null unless the change is a confirmed commit on the device */
+    /**
+     * Sends the parts of one change.
+     *
+     * @param commit null unless the change is a confirmed commit on the device
+     */
     public Evidence send(Goal goal, List<BackendChange> parts, @Nullable TimedCommit commit, Verification verification)
             throws BackendRefusedException, BackendUnavailableException, InterruptedException {
         context.results().confirmLeadership(); // a deposed leader counts no attempt

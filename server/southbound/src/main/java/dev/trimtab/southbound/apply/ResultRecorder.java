@@ -49,7 +49,11 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
         }));
     }
 
-    /** @param refusals of single transactions on the way, which are recorded together with it */
+    /**
+     * Records that the backend has confirmed a goal.
+     *
+     * @param refusals of single transactions on the way, which are recorded together with it
+     */
     public void confirmed(
             Goal goal, List<Backlog.Step> steps, Evidence all, String remark, Stream<TargetResult> refusals)
             throws InterruptedException {
@@ -90,7 +94,11 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
         return one.isEmpty() || other.isEmpty() ? one + other : one + "; " + other;
     }
 
-    /** @param hasArrived selects the transactions that the backend has all the same */
+    /**
+     * Records that the backend has refused a goal.
+     *
+     * @param hasArrived selects the transactions that the backend has all the same
+     */
     public void refused(Goal goal, String reason, LongPredicate hasArrived) throws InterruptedException {
         TargetSnapshot sent = goal.to();
         Stream<Backlog.Step> earlier = goal.steps().stream()

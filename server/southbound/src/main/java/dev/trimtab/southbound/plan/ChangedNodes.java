@@ -63,9 +63,9 @@ record ChangedNodes(TargetSnapshot before, TargetSnapshot after, List<Path> plac
     static boolean agree(TargetSnapshot one, TargetSnapshot other, Instance at) {
         NormalizedNode first = one.read(at.id()).orElse(null);
         NormalizedNode second = other.read(at.id()).orElse(null);
-        return first == null || second == null
-                ? first == null && second == null
-                : !Nodes.isValue(at.schema()) || Comparison.isSame(at.schema(), first, second);
+        return (first == null || second == null)
+                ? (first == null && second == null)
+                : (!Nodes.isValue(at.schema()) || Comparison.isSame(at.schema(), first, second));
     }
 
     /** Visits them from the top. The visitor says whether to go on inside an entry. */

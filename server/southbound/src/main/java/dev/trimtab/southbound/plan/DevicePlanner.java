@@ -37,6 +37,8 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
     }
 
     /**
+     * Plans the way to a goal.
+     *
      * @param changes those that lead to the goal. With an import among them, the device gets no more than the difference
      * @param writesOldValues false if the device has refused them
      */

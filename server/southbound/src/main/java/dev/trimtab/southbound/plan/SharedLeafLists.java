@@ -4,7 +4,6 @@ import static dev.trimtab.southbound.diff.LeafListValues.isShared;
 import static dev.trimtab.southbound.diff.LeafListValues.sent;
 import static dev.trimtab.southbound.diff.LeafListValues.text;
 import static dev.trimtab.southbound.diff.LeafListValues.texts;
-import static dev.trimtab.southbound.diff.LeafListValues.values;
 import static dev.trimtab.southbound.diff.LeafListValues.without;
 import static java.util.Objects.requireNonNull;
 
@@ -23,6 +22,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.LeafListValues;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.Notation;
 import dev.trimtab.southbound.diff.UserOrder;
@@ -130,9 +130,9 @@ public final class SharedLeafLists {
         Set<String> sent = ours(at);
         Set<String> wanted = texts(at.schema(), ours.node()).collect(Collectors.toSet());
         Set<String> present = texts(at.schema(), theirs).collect(Collectors.toSet());
-        Iterator<?> next = values(ours.node()).iterator();
+        Iterator<?> next = LeafListValues.values(ours.node()).iterator();
         List<Object> all = new ArrayList<>();
-        values(theirs).forEach(value -> {
+        LeafListValues.values(theirs).forEach(value -> {
             String text = text(at.schema(), value);
             if (wanted.contains(text) && next.hasNext()) {
                 do {
@@ -187,7 +187,7 @@ public final class SharedLeafLists {
         }
         Set<String> sent = ours(list);
         Map<NodeKey, String> texts = new LinkedHashMap<>();
-        values(theirs).forEach(value -> texts.put(key(list, value), text(list.schema(), value)));
+        LeafListValues.values(theirs).forEach(value -> texts.put(key(list, value), text(list.schema(), value)));
         Predicate<NodeKey> goes = key -> sent.contains(texts.get(key)) && !wanted.contains(texts.get(key));
         positions.note(
                 texts.keySet(),

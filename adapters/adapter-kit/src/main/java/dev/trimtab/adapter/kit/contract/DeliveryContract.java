@@ -154,7 +154,7 @@ public final class DeliveryContract {
         site.outage().ifPresent(fault -> {
             try (fault) {
                 operator.set(FIRST, 1);
-                require(!operator.isDelivered() && !operator.isDelivered(), "the change is said to be delivered");
+                require(!operator.isDelivered(), "the change is said to be delivered");
                 awaitFinding(Finding.UNKNOWN);
             }
             awaitDelivery();
