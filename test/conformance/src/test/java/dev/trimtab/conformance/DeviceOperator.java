@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.adapter.kit.contract.DeliveryContract;
+import dev.trimtab.adapter.kit.contract.Disturbance;
 import dev.trimtab.adapter.kit.contract.Operator;
 import dev.trimtab.adapter.kit.contract.Site;
 import dev.trimtab.core.port.alarm.Finding;

@@ -4,6 +4,7 @@ import com.mongodb.client.model.Filters;
 import dev.trimtab.adapter.kit.AdapterContext;
 import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.adapter.kit.contract.DeliveryContract;
+import dev.trimtab.adapter.kit.contract.Disturbance;
 import dev.trimtab.adapter.kit.contract.OwnershipContract;
 import dev.trimtab.adapter.kit.contract.Subject;
 import dev.trimtab.adapter.kit.fake.FakeContext;

@@ -58,7 +58,7 @@ public final class DeliveryContract {
      */
     public static void check(Subject subject, FakeContext context) throws IOException {
         try (var harness = new Harness(subject, context)) {
-            check(new AdapterOperator(subject, harness), subject);
+            check(new AdapterOperator(subject, harness), new SubjectSite(subject));
         }
     }
 

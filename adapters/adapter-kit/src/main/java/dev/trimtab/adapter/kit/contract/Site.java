@@ -4,11 +4,6 @@ import java.util.Optional;
 
 /** What is behind a backend, as {@link DeliveryContract} sees and disturbs it. Entries and variants are as in {@link Subject}. */
 public interface Site {
-    /** Lasts until it is closed. */
-    interface Disturbance extends AutoCloseable {
-        @Override
-        void close();
-    }
 
     /** Somebody else makes an entry, as its variant 0 describes it, with values that no configuration has. */
     void plant(int entry);

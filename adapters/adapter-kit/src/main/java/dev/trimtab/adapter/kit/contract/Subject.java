@@ -5,8 +5,8 @@ import dev.trimtab.adapter.kit.Backend;
 import dev.trimtab.model.Path;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * An adapter with its systems, as {@link OwnershipContract} drives them.
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * <p>A configuration has up to {@link #ENTRIES} numbered <i>entries</i>, such as hosts or sites, which share no object. Each is in one of
  * {@link #VARIANTS} numbered variants. Variants differ in values, so that going from one to another must delete nothing.
  */
-public interface Subject extends Site {
+public interface Subject {
     int ENTRIES = 8;
     int VARIANTS = 3;
 
@@ -47,7 +47,6 @@ public interface Subject extends Site {
     Map<String, Held> objects(int entry);
 
     /** Whether the systems have an entry as this variant describes it. */
-    @Override
     boolean holds(int entry, int variant);
 
     /** False if the adapter cannot find out what a system has. Nothing of others is then planted under a name that is configured. */
@@ -60,24 +59,28 @@ public interface Subject extends Site {
         return true;
     }
 
-    /** A colleague changes a configured entry. If this returns false, a second instance of the adapter does it. */
+    /** For {@link DeliveryContract}: a colleague changes a configured entry. If this returns false, a second instance of the adapter does it. */
     default boolean edit(int entry, int variant) {
         return false;
     }
 
-    @Override
-    default void plant(int entry) {
-        plant(entry, false);
+    /** See {@link Site#isRestorable}. */
+    default boolean isRestorable() {
+        return true;
     }
 
-    @Override
-    default String content(int entry) {
-        Map<String, Held> objects = new TreeMap<>(objects(entry));
-        return objects.isEmpty() ? "" : objects.toString();
+    /** See {@link Site#writes}. */
+    default long writes() {
+        return 0;
     }
 
-    @Override
-    default boolean isReadable() {
-        return canAdopt();
+    /** See {@link Site#outage}. */
+    default Optional<Disturbance> outage() {
+        return Optional.empty();
+    }
+
+    /** See {@link Site#refusal}. */
+    default Optional<Disturbance> refusal(int entry) {
+        return Optional.empty();
     }
 }

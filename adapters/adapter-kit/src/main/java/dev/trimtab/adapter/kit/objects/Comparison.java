@@ -55,6 +55,9 @@ record Comparison(SystemClient client) {
     /** @param held null if the system lacks the object */
     Optional<Inspector.Difference> of(WantedObject object, @Nullable JsonNode held) {
         ObjectKey key = object.key();
+        if (!client.canDrift(key.kind())) {
+            return Optional.empty();
+        }
         if (held == null) {
             return Optional.of(difference(object.origin(), "no " + key, key.toString()));
         }

@@ -133,6 +133,11 @@ public interface SystemClient extends AutoCloseable {
         return true;
     }
 
+    /** False for a kind that exists only in the client, such as a connection. If one is missing, it is put again under every drift policy. */
+    default boolean canDrift(ObjectKind kind) {
+        return true;
+    }
+
     /** Whether what a system holds is what it was given. Systems add members of their own and leave out empty ones. */
     default boolean isHeld(JsonNode sent, JsonNode held) {
         return Holding.isHeld(sent, held);

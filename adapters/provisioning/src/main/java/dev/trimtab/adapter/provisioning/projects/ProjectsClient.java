@@ -47,6 +47,11 @@ final class ProjectsClient implements SystemClient {
     }
 
     @Override
+    public boolean canDrift(ObjectKind kind) {
+        return !kind.equals(ProjectObjects.CONNECTION);
+    }
+
+    @Override
     public List<ObjectKind> kinds() {
         return List.of(
                 ProjectObjects.CONNECTION,
