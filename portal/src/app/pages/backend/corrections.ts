@@ -14,7 +14,13 @@ const WEEK = 7 * 24 * 3_600_000;
     @if (rows().length) {
       <section class="card">
         <h2>Corrected in the last week</h2>
-        <ul>@for (row of rows(); track $index) { <li><code>{{ row.text }}</code> by {{ row.user }}, <tt-ago [time]="row.time" /></li> }</ul>
+        <ul>
+          @for (row of rows(); track $index) {
+            <li>
+              <code>{{ row.text }}</code> by {{ row.user }}, <tt-ago [time]="row.time" />
+            </li>
+          }
+        </ul>
       </section>
     }
   `,
@@ -30,7 +36,8 @@ export class Corrections {
   private readonly prefix = computed(() => `correct ${this.target()} `);
   private readonly found = resource({
     params: () => (this.session.mayAudit() ? { text: `${this.prefix()}/`, differences: this.differences() } : undefined),
-    loader: ({ params, abortSignal }) => this.audit.list({ text: params.text, since: new Date(Date.now() - WEEK).toISOString(), limit: 10 }, abortSignal),
+    loader: ({ params, abortSignal }) =>
+      this.audit.list({ text: params.text, since: new Date(Date.now() - WEEK).toISOString(), limit: 10 }, abortSignal),
   });
   private readonly shown = latest(this.found, this.target);
   protected readonly rows = computed(() =>

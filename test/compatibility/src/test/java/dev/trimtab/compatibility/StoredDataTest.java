@@ -170,7 +170,8 @@ class StoredDataTest {
                                     .rest("POST", "/api/v1/keys/data/rotate", "", "")
                                     .status()
                             == 200);
-            await().atMost(TIMEOUT.multipliedBy(2))
+            await().ignoreExceptions()
+                    .atMost(TIMEOUT.multipliedBy(2))
                     .until(() ->
                             server.get("/api/v1/keys").path("older-data-keys").isEmpty());
 
