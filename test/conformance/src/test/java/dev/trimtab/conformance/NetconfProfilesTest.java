@@ -238,7 +238,7 @@ class NetconfProfilesTest {
 
         JsonNode answer = target.send("PUT", target.url("/configuration"), "{'location':'Zürich','host-name':'a'}");
 
-        target.awaitWords(transaction(answer), "applied", "/configuration/location");
+        target.awaitWords(transaction(answer), "not-verified", "/configuration/location");
         drift();
         assertThat(device.operations()).containsOnlyOnce("edit-config");
     }
@@ -272,7 +272,7 @@ class NetconfProfilesTest {
         target.awaitWords(
                 transaction(
                         target.send("PUT", target.url("/configuration"), "{'user':[{'name':'u','class':'admin'}]}")),
-                "applied");
+                "not-verified");
 
         JsonNode answer = target.send("PUT", target.url("/configuration"), "{'host-name':'a'}");
 
