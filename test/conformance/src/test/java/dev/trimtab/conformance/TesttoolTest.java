@@ -72,7 +72,7 @@ class TesttoolTest {
                 wiper.apply("PUT", "/clock", "{'zone':'CET'}");
             }
             JsonNode removal = target.send("PUT", target.url("/configuration"), "{'location':'<roof>'}");
-            target.awaitWords("/api/v1/transactions/" + removal.path("transaction"), "applied");
+            target.awaitWords("/api/v1/transactions/" + removal.path("transaction"), "not-verified");
             assertThat(reader.send("GET", reader.entry() + "/import", "").toString())
                     .doesNotContain("user");
 
