@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -44,7 +45,7 @@ final class ExchangeBench extends gNMIGrpc.gNMIImplBase {
                 ServerProcess server = Processes.server(folder);
                 var clients = new Clients(server)) {
             device.configure(
-                    "t",
+                    "router",
                     "/interfaces",
                     IntStream.range(0, interfaces)
                             .mapToObj(i -> "{\"name\": \"eth" + i + "\", \"mtu\": 1400}")
@@ -68,14 +69,23 @@ final class ExchangeBench extends gNMIGrpc.gNMIImplBase {
 
     private Row measure(Clients clients, int port, int interfaces) {
         clients.rest("PUT", "/api/v1/models/device/1.0.0", new DeviceModel().upload(), "");
-        clients.set("system", "/system/targets/target[name=t]", """
+        clients.set("system", "/system/targets/target[name=router]", """
                 {"model": "device", "version": "1.0.0", "connection": {"address": "127.0.0.1", "port": %d, "tls": false, "drift-interval": 86400}}""".formatted(port));
-        clients.set("t", "/system/hostname", "\"t\"");
-        clients.rest("GET", "/api/v1/targets/t/drift", "", "");
+        clients.set("router", "/interfaces/interface[name=eth" + CHANGES + "]/mtu", "9000");
+        // The first drift check is repeated until it succeeds, and must not be counted.
+        Instant deadline = Instant.now().plusSeconds(60);
+        while (!clients.rest("GET", "/api/v1/targets/router/drift", "", "")
+                .body()
+                .path("known")
+                .asBoolean()) {
+            if (Instant.now().isAfter(deadline)) {
+                throw new IllegalStateException("the device is not compared");
+            }
+        }
         exchanges.set(0);
         bytes.set(0);
         for (int i = 0; i < CHANGES; i++) {
-            clients.set("t", "/interfaces/interface[name=eth" + i + "]/mtu", "9000");
+            clients.set("router", "/interfaces/interface[name=eth" + i + "]/mtu", "9000");
         }
         double each = exchanges.doubleValue() / CHANGES;
         return new Row(
