@@ -55,6 +55,7 @@ summarize() {
     awk -F '\t' '$1 == "time" { printf "%4d s  %s\n", $3 / 1000, $2 }' "${results[@]}" | sort -rn | sed -n 1,10p | section 'The slowest classes:'
     awk -F '\t' '$1 == "skipped" { sub(/#.*/, "", $2); sub(/^Assumption failed: /, "", $3); print $2 ": " $3 }' "${results[@]}" |
         sort | uniq -c | sed -E 's/^ *([0-9]+) /\1 of /' | section 'Skipped:'
+    awk -F '\t' '$1 == "failed" && $3 != "" && ++n <= 10 { print $2 ": " $3 }' "${results[@]}" | section 'The first causes:'
     awk -F '\t' '$1 == "failed" { print $2 }' "${results[@]}" | sort -u | section 'Failed:'
     printf '\n%d s; the logs are in %s\n' $((SECONDS - started)) "$logs"
     count "${results[@]}"

@@ -120,7 +120,7 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         load.awaitWritesAt(faulty.others(leader));
         try (var http = HttpClient.newHttpClient()) {
             int other = faulty.others(leader).getFirst();
-            awaitStatus(http, other, "POST", "/api/v1/logout", token, 204);
+            logOut(http, other, token);
             CompletableFuture<Integer> atOldLeader = send(http, leader, "GET", "/api/v1/me", token);
             mend.run();
             assertThat(atOldLeader.get()).isIn(401, 503);
@@ -131,27 +131,37 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
     void putClockAhead(int leader) throws Exception {
         faulty.addClockAgent(leader);
         restart(leader);
-        await().atMost(SETTLED).ignoreException(ClusterException.class).until(() -> {
-            cluster.send(leader, new NodeCommand.TransferLeader("node-" + leader));
-            return cluster.awaitReady() == leader;
-        });
+        lead(leader);
         try (var http = HttpClient.newHttpClient()) {
             String ended = login(leader);
             String other = login(leader);
-            awaitStatus(http, leader, "POST", "/api/v1/logout", ended, 204);
+            logOut(http, leader, ended);
             WrongClock.set(cluster.folder(leader), Duration.ofDays(1));
-            awaitStatus(http, leader, "GET", "/api/v1/me", other, 401);
-            awaitStatus(http, leader, "POST", "/api/v1/logout", login(leader), 204);
+            await().atMost(SETTLED).until(() -> {
+lead(leader);
+return send(http, leader, "GET", "/api/v1/me", other).get() == 401; });
+logOut(http, leader, login(leader));
             load.awaitWritesAt(cluster.nodes());
 
             WrongClock.set(cluster.folder(leader), Duration.ZERO);
             awaitStatus(http, leader, "GET", "/api/v1/me", other, 200);
 
-            assertThat(send(http, leader, "GET", "/api/v1/me", ended).get()).isEqualTo(401);
+            assertThat(await().atMost(SETTLED).until(() -> send(http, leader, "GET", "/api/v1/me", ended).get(), status -> status < 500)).isEqualTo(401);
         }
     }
 
-    private String login(int node) {
+    private void lead(int node) {
+await().atMost(SETTLED).ignoreException(ClusterException.class).until(() -> {
+cluster.send(node, new NodeCommand.TransferLeader("node-" + node));
+return cluster.awaitReady() == node; });
+}
+
+/** A logout whose answer has timed out may have ended the session, so that its retry gets 401. */
+private void logOut(HttpClient http, int node, String token) {
+await().atMost(SETTLED).until(() -> List.of(204, 401).contains(send(http, node, "POST", "/api/v1/logout", token).get()));
+}
+
+private String login(int node) {
         return faulty.untilAnswered(List.of(node), clients -> clients.rest("POST", "/api/v1/login", "", ""))
                 .path("token")
                 .asText();

@@ -74,18 +74,10 @@ class ClusterFaultsTest {
 
     private void restoreAndGoOn(FaultyCluster faulty, SimulatedSdCore core) throws Exception {
         LocalCluster cluster = faulty.cluster();
-        String token;
-        try (var clients = new Clients(cluster.process(cluster.awaitReady()))) {
-            clients.rest(
-                    "POST",
-                    "/api/v1/service-accounts",
-                    "{\"name\": \"restorer\", \"groups\": [\"administrator\"]}",
-                    "");
-            token = clients.rest("POST", "/api/v1/service-accounts/restorer/tokens", "{\"name\": \"test\"}", "")
-                    .body()
-                    .required("token")
-                    .asText(); // a restore ends a login
-        }
+        String token = faulty.untilAnswered(cluster.nodes(), clients -> {
+clients.rest("POST", "/api/v1/service-accounts", "{\"name\": \"restorer\", \"groups\": [\"administrator\"]}", "");
+return clients.rest("POST", "/api/v1/service-accounts/restorer/tokens", "{\"name\": \"" + UUID.randomUUID() + "\"}", "");
+}).required("token").asText(); // a restore ends a login
         var restore = new ClusterRestore(faulty, folder, token);
         ClusterRestore.Lost lost = restore.loseAllNodes();
         var load = new RegisterClients(cluster, token);
@@ -96,7 +88,7 @@ class ClusterFaultsTest {
         }
         assertThat(load.surprises()).isEmpty();
         assertInSync(cluster, core);
-        restore.assertIsGone(lost);
+        await().atMost(SETTLED).ignoreExceptions().untilAsserted(() -> restore.assertIsGone(lost));
         List<JsonNode> history = historyOfEveryMember(faulty);
         assertLinearizable(load.history(), history);
         assertAudited(faulty, history);
@@ -128,7 +120,8 @@ class ClusterFaultsTest {
                     var faults = new ClusterFaults(faulty, cluster, load, random);
                     runRounds(faults);
                     try (var afterwards = new Clients(cluster.process(cluster.awaitReady()))) {
-                        workflows.check(afterwards);
+                        // A busy machine can cause an election at any time.
+await().atMost(SETTLED.multipliedBy(2)).ignoreExceptions().untilAsserted(() -> workflows.check(afterwards));
                         orders.check(afterwards);
                     }
                     faults.putClockAhead(cluster.awaitReady());

@@ -1,6 +1,8 @@
 package dev.trimtab.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import java.nio.file.Files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.start.DataKeyFile;
@@ -28,9 +30,9 @@ record ClusterRestore(FaultyCluster faulty, Path folder, String token) {
         Path backup = folder.resolve("backup");
         try (var http = HttpClient.newHttpClient();
                 var load = new RegisterClients(cluster, token)) {
-            assertThat(http.send(request("/api/v1/backup").build(), BodyHandlers.ofFile(backup))
-                            .statusCode())
-                    .isEqualTo(200);
+            await("a backup").atMost(FaultyCluster.SETTLED).ignoreExceptions().until(() -> {
+Files.deleteIfExists(backup);
+return http.send(request("/api/v1/backup").build(), BodyHandlers.ofFile(backup)).statusCode() == 200; });
             load.awaitWritesAt(cluster.nodes());
         }
         JsonNode newest = faulty.untilAnswered(

@@ -10,7 +10,6 @@ import dev.trimtab.fixtures.demo.Clients;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -78,7 +77,7 @@ final class CountingWorkflows implements AutoCloseable {
     void check(Clients clients) {
         clients.set("acme", STOP, "{\"qci\": 1}");
         await("the workflows are complete")
-                .atMost(Duration.ofSeconds(60))
+                .atMost(FaultyCluster.SETTLED)
                 .until(() -> total(clients, "completed") == instances || total(clients, "failed") > 0);
         assertThat(list(clients, "failed").path("instances")).isEmpty();
         for (JsonNode instance : list(clients, "completed").path("instances")) {

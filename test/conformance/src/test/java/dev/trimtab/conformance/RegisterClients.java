@@ -38,6 +38,7 @@ final class RegisterClients implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LEAF = "/traffic-class[traffic-class-id=register]/description";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
+private static final int PAUSE_FACTOR = Scale.isThorough() ? 1 : 3;
 
     /** Also the clients of a later load write values of their own. */
     private static final AtomicLong values = new AtomicLong();
@@ -51,7 +52,7 @@ final class RegisterClients implements AutoCloseable {
     private final Map<Integer, AtomicLong> acknowledged = new ConcurrentHashMap<>();
     private final Queue<String> surprises = new ConcurrentLinkedQueue<>();
     private volatile boolean isOver;
-    private volatile int pauseFactor = 1;
+    private volatile int pauseFactor = PAUSE_FACTOR;
 
     private record Outcome(Kind kind, long transaction) {}
 
@@ -195,11 +196,10 @@ final class RegisterClients implements AutoCloseable {
 
     /** On a slow machine the full load leaves a starting node almost no processor time. The thorough run keeps it up. */
     void throttleWhile(Runnable work) {
-        pauseFactor = Scale.isThorough() ? 1 : 8;
+        pauseFactor = Scale.isThorough() ? 1 : 16;
         try {
             work.run();
-        } finally {
-            pauseFactor = 1;
+        } finally { pauseFactor = PAUSE_FACTOR;
         }
     }
 

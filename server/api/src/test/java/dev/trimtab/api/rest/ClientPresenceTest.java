@@ -36,10 +36,13 @@ class ClientPresenceTest {
     @BeforeEach
     void keepTheCommitterBusy() throws InterruptedException {
         rest = new RestFixture(folder);
-        watch = rest.store().watch(() -> {
-            busy.countDown();
-            awaitWithoutException(released);
-        });
+        long before = rest.store().lastIndex();
+watch = rest.store().watch(() -> {
+if (rest.store().lastIndex() > before) { // background work changes records at any time
+busy.countDown();
+awaitWithoutException(released);
+}
+});
         first = threads.submit(() -> rest.put(THINGS + "/first", "{}"));
         busy.await();
     }
@@ -57,9 +60,10 @@ class ClientPresenceTest {
         try (Socket client = connect()) {
             send(client, "PUT", THINGS + "/second", "{}");
         }
-        release();
+assertThat(rest.get("/api/v1/health").status()).as("a round trip behind the close").isEqualTo(200);
+release();
 
-        assertThat(rest.put(THINGS + "/third", "{}").status()).isEqualTo(201);
+assertThat(rest.put(THINGS + "/third", "{}").status()).isEqualTo(201);
         assertThat(rest.get(THINGS + "/second").status()).isEqualTo(404);
     }
 

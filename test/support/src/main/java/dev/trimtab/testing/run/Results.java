@@ -1,5 +1,7 @@
 package dev.trimtab.testing.run;
 
+import java.util.Arrays;
+
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +22,7 @@ import org.junit.platform.launcher.TestPlan;
  * Writes what became of each test, as lines with tabs between their fields.
  *
  * <ul>
- *   <li>{@code passed}, {@code failed} or {@code skipped}, the test, why it was skipped, and the display names from the test up to its class
+ *   <li>{@code passed}, {@code failed} or {@code skipped}, the test, why it failed or was skipped, and the display names from the test up to its class
  *   <li>{@code time}, a class, and its milliseconds
  *   <li>{@code end}, which is missing if the JVM ended early
  * </ul>
@@ -56,7 +58,7 @@ final class Results implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         switch (result.getStatus()) {
-            case FAILED -> writeOutcome("failed", test, "");
+            case FAILED -> writeOutcome("failed", test, result.getThrowable().map(Results::cause).orElse(""));
             case ABORTED ->
                 skip(test, result.getThrowable().map(Throwable::getMessage).orElse(""));
             case SUCCESSFUL -> {
@@ -77,7 +79,11 @@ final class Results implements TestExecutionListener {
         write(List.of("end"));
     }
 
-    private void skip(TestIdentifier test, String reason) {
+    private static String cause(Throwable failure) {
+return "%.300s%s".formatted(failure, Arrays.stream(failure.getStackTrace()).filter(frame -> frame.getClassName().startsWith("dev.trimtab")).limit(3).map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber()).collect(Collectors.joining()));
+}
+
+private void skip(TestIdentifier test, String reason) {
         if (test.isTest() || test.getSource().orElse(null) instanceof MethodSource) {
             writeOutcome("skipped", test, reason);
         } else {
