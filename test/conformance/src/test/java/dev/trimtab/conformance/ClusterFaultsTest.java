@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -75,9 +76,19 @@ class ClusterFaultsTest {
     private void restoreAndGoOn(FaultyCluster faulty, SimulatedSdCore core) throws Exception {
         LocalCluster cluster = faulty.cluster();
         String token = faulty.untilAnswered(cluster.nodes(), clients -> {
-clients.rest("POST", "/api/v1/service-accounts", "{\"name\": \"restorer\", \"groups\": [\"administrator\"]}", "");
-return clients.rest("POST", "/api/v1/service-accounts/restorer/tokens", "{\"name\": \"" + UUID.randomUUID() + "\"}", "");
-}).required("token").asText(); // a restore ends a login
+                    clients.rest(
+                            "POST",
+                            "/api/v1/service-accounts",
+                            "{\"name\": \"restorer\", \"groups\": [\"administrator\"]}",
+                            "");
+                    return clients.rest(
+                            "POST",
+                            "/api/v1/service-accounts/restorer/tokens",
+                            "{\"name\": \"" + UUID.randomUUID() + "\"}",
+                            "");
+                })
+                .required("token")
+                .asText(); // a restore ends a login
         var restore = new ClusterRestore(faulty, folder, token);
         ClusterRestore.Lost lost = restore.loseAllNodes();
         var load = new RegisterClients(cluster, token);
@@ -121,7 +132,9 @@ return clients.rest("POST", "/api/v1/service-accounts/restorer/tokens", "{\"name
                     runRounds(faults);
                     try (var afterwards = new Clients(cluster.process(cluster.awaitReady()))) {
                         // A busy machine can cause an election at any time.
-await().atMost(SETTLED.multipliedBy(2)).ignoreExceptions().untilAsserted(() -> workflows.check(afterwards));
+                        await().atMost(SETTLED.multipliedBy(2))
+                                .ignoreExceptions()
+                                .untilAsserted(() -> workflows.check(afterwards));
                         orders.check(afterwards);
                     }
                     faults.putClockAhead(cluster.awaitReady());

@@ -66,8 +66,17 @@ final class Delivery {
             Receiver receiver = opener.open();
             String error = "";
             for (List<Notice.Event> some : Lists.partition(due, receiver.eventsMax())) {
-                outbox.postpone(some, clock.instant().minus(route.collectFor()));
-                error = send(receiver, some);
+
+                try {
+                    error = send(
+                            receiver,
+                            some.stream().sorted(Notice.Event.WORST_FIRST).toList());
+                } catch (DeliveryException e) {
+                    if (e.retryAfter().isEmpty()) {
+                        outbox.postpone(some);
+                    }
+                    throw e;
+                }
                 outbox.delivered(some);
             }
             if (!due.isEmpty()) {
@@ -81,7 +90,9 @@ final class Delivery {
             }
             failures = 0;
             outcome = new Outcome(clock.instant(), error, !error.isEmpty());
-        } catch (DeliveryException | CredentialsException e) {
+        } catch (DeliveryException e) {
+            failed(String.valueOf(e.getMessage()), e.retryAfter().orElse(Duration.ZERO));
+        } catch (CredentialsException e) {
             failed(String.valueOf(e.getMessage()));
         }
     }
@@ -102,7 +113,11 @@ final class Delivery {
 
     /** A round has failed. */
     void failed(String error) {
-        nextRound = ticker.read() + RETRY.after(++failures).toNanos();
+        failed(error, Duration.ZERO);
+    }
+
+    private void failed(String error, Duration retryAfter) {
+        nextRound = ticker.read() + Math.max(RETRY.after(++failures).toNanos(), retryAfter.toNanos());
         outcome = new Outcome(outcome.success(), error, false);
     }
 

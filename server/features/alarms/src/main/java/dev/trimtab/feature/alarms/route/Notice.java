@@ -14,6 +14,7 @@ import dev.trimtab.model.TargetId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -66,6 +67,12 @@ record Notice(
             boolean isReplaced,
             Instant time,
             String id) {
+        private static final List<String> RANKS = List.of("indeterminate", "warning", "minor", "major", "critical");
+
+        /** Raised alarms by their severity, and then all else. */
+        static final Comparator<Event> WORST_FIRST =
+                Comparator.comparingInt(event -> event.isEnd ? 1 : -RANKS.indexOf(event.notice.severity));
+
         Event(String type, Notice notice, @Nullable Notice before, boolean isEnd, Instant time) {
             this(type, notice, before, isEnd, false, time, UUID.randomUUID().toString());
         }

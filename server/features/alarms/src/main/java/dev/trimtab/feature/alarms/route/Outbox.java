@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +45,7 @@ final class Outbox {
     private boolean isLoaded;
 
     /** An event keeps its id until it is delivered. */
-    private record Waiting(Notice.Event event, Instant since) {}
+    private record Waiting(Notice.Event event, Instant since, int refusals) {}
 
     Outbox(RecordStore store, Route route) {
         this.store = store;
@@ -76,7 +77,7 @@ final class Outbox {
         }
     }
 
-    /** The events that have waited long enough, the oldest first. The notice of a restore goes before all others. */
+    /** The events that have waited long enough, the worst first. The notice of a restore goes before all others. */
     List<Notice.Event> due(Situation now, Instant time, Duration collectFor) {
         if (!isLoaded) {
             table.rows().forEach(row -> sent.put(row.id(), row.value()));
@@ -130,13 +131,22 @@ final class Outbox {
             next.put(
                     key(event),
                     earlier == null
-                            ? new Waiting(event, time)
-                            : new Waiting(event.repeating(earlier.event()), earlier.since()));
+                            ? new Waiting(event, time, 0)
+                            : new Waiting(event.repeating(earlier.event()), earlier.since(), earlier.refusals()));
         }
         waiting = next;
+        Predicate<Waiting> isDue =
+                one -> Duration.between(one.since(), time).abs().compareTo(collectFor) >= 0;
+        Optional<Notice.Event> worst =
+                next.values().stream().filter(isDue).map(Waiting::event).min(Notice.Event.WORST_FIRST);
+        // A critical alarm does not wait for its own time while lesser ones are told.
         return next.values().stream()
-                .filter(one -> Duration.between(one.since(), time).abs().compareTo(collectFor) >= 0)
-                .sorted(Comparator.comparing(Waiting::since))
+                .filter(isDue.or(one -> one.event().notice().severity().equals("critical")
+                        && worst.filter(due -> Notice.Event.WORST_FIRST.compare(one.event(), due) < 0)
+                                .isPresent()))
+                .sorted(Comparator.comparingInt(Waiting::refusals)
+                        .thenComparing(Waiting::event, Notice.Event.WORST_FIRST)
+                        .thenComparing(Waiting::since))
                 .map(Waiting::event)
                 .toList();
     }
@@ -155,9 +165,10 @@ final class Outbox {
                 .toList();
     }
 
-    /** If they are not delivered, they go last next time, so that an event that the receiver refuses holds up no other. */
-    void postpone(List<Notice.Event> events, Instant due) {
-        events.forEach(event -> waiting.computeIfPresent(key(event), (_, _) -> new Waiting(event, due)));
+    /** Events that the receiver has refused go last, so that they hold up no other. */
+    void postpone(List<Notice.Event> events) {
+        events.forEach(event ->
+                waiting.computeIfPresent(key(event), (_, one) -> new Waiting(event, one.since(), one.refusals() + 1)));
     }
 
     /** If this cannot be stored, this leader does not send them again, but the next one does. */

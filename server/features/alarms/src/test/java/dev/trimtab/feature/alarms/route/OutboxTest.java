@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,37 @@ class OutboxTest {
         return events.stream()
                 .map(event -> event.type() + " " + event.notice().type())
                 .toList();
+    }
+
+    @Test
+    void worstAlarmIsToldFirstAlsoAfterABusyReceiver() throws InterruptedException {
+        var nanos = new AtomicLong();
+        var delivery = new Delivery(outbox, () -> NOW, new Ticker() {
+            @Override
+            public long read() {
+                return nanos.get();
+            }
+        });
+        Situation storm = Situation.of(
+                route,
+                IntStream.range(0, 23)
+                        .mapToObj(i -> alarm("t" + i, "site-lost", i == 21 ? Severity.CRITICAL : Severity.MAJOR, null))
+                        .toList(),
+                List.of(),
+                _ -> "");
+        List<Notice.Event> told = new ArrayList<>();
+
+        delivery.round(route, storm, () -> _ -> {
+            throw new DeliveryException("429", Duration.ofSeconds(30));
+        });
+        nanos.set(Duration.ofSeconds(29).toNanos());
+        delivery.round(route, storm, () -> told::addAll);
+        assertThat(told).isEmpty();
+        nanos.set(Duration.ofSeconds(30).toNanos());
+        delivery.round(route, storm, () -> told::addAll);
+
+        assertThat(told).hasSize(23);
+        assertThat(told.getFirst().notice().target()).isEqualTo("t21");
     }
 
     @Test
