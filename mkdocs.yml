@@ -27,6 +27,7 @@ nav:
       - tutorials/private-5g.md
       - tutorials/network-device.md
       - tutorials/rollout.md
+      - tutorials/restore.md
   - How-to:
       - Run Trimtab:
           - how-to/install.md

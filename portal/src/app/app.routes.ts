@@ -45,6 +45,7 @@ export const routes: Routes = [
       { path: 'plugins', title: 'Plugin hosts', loadComponent: () => import('./pages/plugins/plugins').then(m => m.PluginsPage) },
       { path: 'nodes', title: 'Nodes', loadComponent: () => import('./pages/nodes/nodes').then(m => m.NodesPage) },
       { path: 'server', title: 'Server', loadComponent: () => import('./pages/server/server').then(m => m.ServerPage) },
+      { path: 'restore-report', title: 'Restore report', loadComponent: () => import('./pages/server/restore-report').then(m => m.RestoreReportPage) },
       { path: '**', title: 'Not found', loadComponent: () => import('./pages/not-found/not-found').then(m => m.NotFound) },
     ],
   },

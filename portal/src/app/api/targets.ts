@@ -106,8 +106,8 @@ export class Targets {
   }
 
   /** Gives the backend its configuration again. */
-  async correct(name: string): Promise<void> {
-    await this.http.post(url('/api/v1/targets/{target}/drift/correct', { target: name }));
+  async correct(name: string, access?: 'restore' | 'withhold'): Promise<void> {
+    await this.http.post(url('/api/v1/targets/{target}/drift/correct', { target: name }), undefined, { access });
   }
 
   /** The edits that would make what the backend has the configuration. */

@@ -13,7 +13,7 @@ export type Step = NonNullable<Instance['steps']>[number];
 export type Plan = components['schemas']['WorkflowPlan'];
 
 /** What somebody decides about an instance. */
-export type Decision = 'retry' | 'skip' | 'cancel' | 'approval';
+export type Decision = 'retry' | 'resume' | 'skip' | 'cancel' | 'approval';
 
 /** Where the server keeps the definitions. */
 export const WORKFLOWS = parsePath('/system/workflows/workflow');

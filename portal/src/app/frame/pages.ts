@@ -96,6 +96,7 @@ export class Pages {
           { name: 'Plugin hosts', link: '/plugins' },
           { name: 'Nodes', link: '/nodes', words: 'cluster leader' },
           { name: 'Backup and settings', link: '/server', words: 'version' },
+          { name: 'Restore report', link: '/restore-report', words: 'recovery', isUnlisted: true },
           { name: 'New target', link: '/new-target', words: 'add', isUnlisted: true },
           { name: 'Add targets from a file', link: '/targets-from-file', words: 'csv xlsx inventory', isUnlisted: true },
           { name: 'New model', link: '/new-model', words: 'add yang', isUnlisted: true },

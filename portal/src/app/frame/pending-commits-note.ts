@@ -35,7 +35,7 @@ const DAY_SECONDS = 86_400;
       <section class="card stack" [attr.aria-label]="'Commit ' + commit.id + ' waits for confirmation'">
         <div class="row">
           <tt-pill [tone]="commit.problem ? 'bad' : 'waiting'">{{
-            commit.problem ? 'cannot be undone' : 'undone in ' + left(commit)
+            commit.problem ? 'is not undone' : 'undone in ' + left(commit)
           }}</tt-pill>
           <span class="grow">
             @if (commit.transaction) {
@@ -44,7 +44,7 @@ const DAY_SECONDS = 86_400;
               A commit
             }
             @if (commit.locks === false) {
-              by {{ commit.principal }} was not confirmed, and is still in {{ commit.targets.join(', ') }}.
+              by {{ commit.principal }} waits for a decision, and is still in {{ commit.targets.join(', ') }}.
             } @else {
               by {{ commit.principal }} waits for confirmation, and locks {{ commit.targets.join(', ') }}.
             }

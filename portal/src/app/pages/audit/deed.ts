@@ -25,7 +25,7 @@ const REQUESTS: [RegExp, (...names: string[]) => string][] = [
   [/^POST workflows\/(.+)\/instances$/, name => `Start the workflow ${name}`],
   [/^POST workflows\/(.+)\/cancel-failed$/, name => `Cancel what has failed of the workflow ${name}`],
   [/^POST workflow-instances\/(.+)\/approval$/, id => `Answer the question of the workflow instance ${id}`],
-  [/^POST workflow-instances\/(.+)\/(retry|skip|cancel)$/, (id, verb) => `Steer the workflow instance ${id}: ${verb}`],
+  [/^POST workflow-instances\/(.+)\/(retry|resume|skip|cancel)$/, (id, verb) => `Steer the workflow instance ${id}: ${verb}`],
   [/^reset-password (.+)$/, name => `Reset the password of ${name} on the server's machine`],
   [/^login$/, () => 'Sign in'],
   [/^logout$/, () => 'Sign out'],

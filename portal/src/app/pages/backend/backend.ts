@@ -138,9 +138,9 @@ export class BackendPage {
     });
   }
 
-  protected correct(): Promise<boolean> {
+  protected correct(access?: 'restore' | 'withhold'): Promise<boolean> {
     return this.attempt.run(async () => {
-      await this.api.correct(this.target());
+      await this.api.correct(this.target(), access);
       this.drift.reload();
     });
   }

@@ -15,6 +15,40 @@ paths:
             application/zip: {schema: {type: string, contentMediaType: application/zip}}
         '403': {$ref: '#/components/responses/Denied'}
         '429': {$ref: '#/components/responses/Throttled'}
+  /api/v1/restore-report:
+    get:
+      operationId: getRestoreReport
+      x-right: administers
+      tags: [backup]
+      summary: Read what the last restore or recovery brought back
+      responses:
+        <<: *read
+        '200': &restore-report
+          description: The report.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RestoreReport'}}
+        '403': {$ref: '#/components/responses/Denied'}
+  /api/v1/restore-report/resume:
+    post:
+      operationId: resumeAfterRestore
+      x-right: administers
+      tags: [backup]
+      summary: Resume background work that a restore has paused
+      parameters:
+        - {name: work, in: query, required: true, description: The id of an entry of `paused` with the kind background., schema: {type: string}}
+      responses: &restore-decided
+        <<: *read
+        '200': *restore-report
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/restore-report/acknowledge:
+    post:
+      operationId: acknowledgeRestore
+      x-right: administers
+      tags: [backup]
+      summary: Acknowledge the report of a restore, which clears its alarm
+      description: It is refused while work is paused. Held backends keep their own alarms.
+      responses: *restore-decided
   /api/v1/health:
     get: &health
       operationId: getHealth
@@ -171,6 +205,48 @@ paths:
 
 components:
   schemas:
+    RestoreReport:
+      type: object
+      description: Its lists show how things are now. They are empty if the server was never restored.
+      required: [access, paused, backends]
+      properties:
+        time: {type: string, format: date-time, description: When the server was restored; left out if it never was.}
+        source: {type: string, enum: [backup, git]}
+        held: {type: boolean, description: Whether it was restored with a hold.}
+        acknowledgedBy: {type: string}
+        access:
+          type: array
+          description: Who has access. Whatever was removed or revoked after the backup is among them again.
+          items:
+            title: RestoredAccess
+            type: object
+            required: [kind, name, detail]
+            properties:
+              kind: {type: string, enum: [user, token, binding]}
+              name: {type: string}
+              detail: {type: string}
+        paused:
+          type: array
+          items:
+            title: PausedWork
+            type: object
+            required: [kind, id, detail]
+            properties:
+              kind: {type: string, enum: [commit, workflow, background]}
+              id: {type: string}
+              detail: {type: string}
+        backends:
+          type: array
+          description: The targets whose backends are held or not in sync, the held ones first.
+          items:
+            title: RestoredBackend
+            type: object
+            required: [target, sync]
+            properties:
+              target: {type: string}
+              sync: {type: string}
+              message: {type: string}
+              drift: {$ref: '#/components/schemas/Drift'}
     CertificateEnd:
       type: object
       description: The certificate that ends first among those of one file.

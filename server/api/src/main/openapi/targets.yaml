@@ -129,6 +129,7 @@ paths:
       description: This also ends a hold after a restore.
       parameters:
         - &free-values {name: free-values, in: query, description: Lets pools allocate the values again that were found on the backend after a restore., schema: {type: boolean}}
+        - &access {name: access, in: query, description: 'Needed after a restore if the drift has `revoked`. With withhold, a transaction first suspends those SIM cards and deletes those accounts.', schema: {type: string, enum: [restore, withhold]}}
       responses:
         <<: *read-one
         '202':
@@ -249,7 +250,7 @@ paths:
       tags: [targets]
       summary: Correct the drift of the targets that a selector matches
       description: &by-pages Each request handles one page of targets. The first page is refused unless you may change every selected target completely.
-      parameters: [{$ref: '#/components/parameters/selector'}, *backends-limit, *backends-after, *free-values]
+      parameters: [{$ref: '#/components/parameters/selector'}, *backends-limit, *backends-after, *free-values, *access]
       responses: *backend-outcomes
   /api/v1/drift/adopt:
     post:
@@ -783,6 +784,10 @@ components:
           description: For each difference, the backend's value (`before`) and the configured value (`after`).
           items: {$ref: '#/components/schemas/ApiEdit'}
         more: {type: boolean, description: Whether there are more than are listed.}
+        revoked:
+          type: array
+          description: After a restore, the paths of the SIM cards and accounts that have no access at the backend, and that a correction would give it again.
+          items: {type: string}
         additions:
           type: array
           description: Nodes that others have added inside the target's entries and ordered lists (`before`), and that do not count as drift; at most 1,000.

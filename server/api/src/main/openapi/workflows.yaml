@@ -172,6 +172,14 @@ paths:
         '200': *instance-now
         '403': {$ref: '#/components/responses/Denied'}
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/v1/workflow-instances/{id}/resume:
+    parameters: *instance
+    post:
+      operationId: resumeWorkflowInstance
+      x-right: administers
+      tags: [workflows]
+      summary: Resume a paused instance
+      responses: *steered
   /api/v1/workflow-instances/{id}/skip:
     parameters: *instance
     post:
@@ -301,6 +309,7 @@ components:
             until: {type: string, format: date-time}
             group: {type: string, description: Who is asked for an approval.}
             excluded: {type: string, description: 'Who may not approve, because they asked for it.'}
+            paused: {type: boolean, description: Whether it waits for somebody to resume it.}
             question: {type: string}
         title: {type: string, description: 'Only when a single instance is read, like the next members.'}
         at: {type: string, description: List of the present task and its index in it.}

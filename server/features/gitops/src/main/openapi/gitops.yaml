@@ -162,7 +162,9 @@ paths:
       x-right: administers
       tags: [git]
       summary: Resume delivery and write-back for a target that a recovery did not restore
-      description: Its backends and its repository get its current configuration, even if that is empty.
+      description: Its backends and its repository get its current configuration.
+      parameters:
+        - {name: empty, in: query, description: Whether the target may be empty. They then lose its configuration., schema: {type: boolean}}
       responses:
         <<: *read-one
         '204':
@@ -314,6 +316,8 @@ components:
         sealingKey: {type: string}
         inheritBindings: {type: boolean, description: Whether existing accounts get the restored bindings that name them.}
         allocateAgain: {type: boolean, description: Whether service instances get new values for the allocated leaves that their files lack. Without it such files are refused.}
+        hold: {type: boolean, description: 'Whether each backend is compared before it gets anything, and all that acts by itself is paused.'}
+        commit: {type: string, maxLength: 64, description: The whole id of the commit that the branch must be at. It then needs no signature.}
     Recovery:
       type: object
       required: [commit, transaction, targets, rollouts]

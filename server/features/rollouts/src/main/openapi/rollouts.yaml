@@ -81,6 +81,42 @@ paths:
         content:
           application/json: {schema: {$ref: '#/components/schemas/TransactionRequest'}}
       responses: *rollout-started
+  /api/v1/rollouts/changes/preview:
+    post:
+      operationId: previewChangeRollout
+      x-right: administers
+      tags: [rollouts]
+      summary: Show the waves that the rollout of a change would have
+      description: It changes nothing. A dry run of the transaction shows the difference.
+      parameters: *rollout-options
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/TransactionRequest'}}
+      responses:
+        <<: *read-one
+        '200':
+          description: The plan.
+          content:
+            application/json:
+              schema:
+                title: RolloutPreview
+                type: object
+                required: [waves, warnings]
+                properties:
+                  waves:
+                    type: array
+                    items:
+                      title: PlannedWave
+                      type: object
+                      required: [name, targets]
+                      properties:
+                        name: {type: string}
+                        targets: {type: array, items: {type: string}}
+                  warnings: {type: array, items: {type: string}}
+        '403': {$ref: '#/components/responses/Denied'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '422': {$ref: '#/components/responses/Invalid'}
   /api/v1/rollouts/templates:
     post:
       operationId: startTemplateRollout
@@ -204,6 +240,7 @@ components:
             until: {type: string, format: date-time}
             group: {type: string, description: Who is asked for an approval.}
             question: {type: string}
+            paused: {type: boolean}
         pause:
           title: RolloutPause
           type: object
@@ -213,6 +250,7 @@ components:
             reason: {type: string}
             since: {type: string, format: date-time}
         waves: {type: array, items: {$ref: '#/components/schemas/RolloutWave'}, description: Not in a list of rollouts.}
+        warnings: {type: array, items: {type: string}, description: Only in the answer to the start of a change.}
     RolloutWave:
       type: object
       required: [name, status, clusters]

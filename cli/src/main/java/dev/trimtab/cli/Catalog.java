@@ -82,6 +82,7 @@ final class Catalog {
             Job.PEOPLE.command(5, "policy", PolicyCommand::of),
             Job.PEOPLE.declare(6, "audit", AuditCommand::declare),
             Job.OPERATE.declare(1, "backup", BackupCommand::declare),
+            Job.OPERATE.declare(2, "restore-report", RestoreReportCommand::declare),
             Job.OPERATE.declare(4, "keys", KeyCommands::keys).noun("key"),
             TopCommand.hidden(FindBackupCommand.NAME, FindBackupCommand::new),
             TopCommand.hidden(

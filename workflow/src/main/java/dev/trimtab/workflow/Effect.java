@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +29,33 @@ public sealed interface Effect {
     /** When waiting for it ends with an error, or for a timer without one; null if it takes no time worth mentioning. */
     default @Nullable Instant until() {
         return null;
+    }
+
+    /** The same with its timeouts moved by some time. In a call's memo, those are the members whose names end in {@code Since}. */
+    default Effect postponed(Duration time) {
+        return switch (this) {
+            case Outcome one -> new Outcome(one.transaction(), one.until().plus(time));
+            case Condition one ->
+                new Condition(
+                        one.places(),
+                        one.query(),
+                        one.steady(),
+                        null,
+                        one.until().plus(time));
+            case Approval one ->
+                new Approval(one.group(), one.question(), one.until().plus(time), one.excludesRequester());
+            case AwaitEvent one -> new AwaitEvent(one.places(), one.until().plus(time));
+            case Call one -> {
+                ObjectNode memo = one.memo().deepCopy();
+                one.memo().forEachEntry((name, value) -> {
+                    if (name.endsWith("Since") && value.isTextual()) {
+                        memo.put(name, Instant.parse(value.asText()).plus(time).toString());
+                    }
+                });
+                yield new Call(one.function(), one.arguments(), memo, one.waitingFor());
+            }
+            case Read _, Change _, Request _, Child _, Timer _ -> this;
+        };
     }
 
     /** What is at a place; the answer is {@code {value, revision}}. */
@@ -116,7 +144,10 @@ public sealed interface Effect {
      * @param memo what the function remembers between polls; an empty object at first
      * @param waitingFor for people; empty before the first poll
      */
-    record Call(String function, JsonNode arguments, JsonNode memo, String waitingFor) implements Effect {}
+    record Call(String function, JsonNode arguments, JsonNode memo, String waitingFor) implements Effect {
+        /** In the memo: the id of the request whose approval the call's change waits for. */
+        public static final String REQUEST = "approvalRequest";
+    }
 
     /**
      * Another workflow.

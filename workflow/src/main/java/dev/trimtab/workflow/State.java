@@ -1,6 +1,7 @@
 package dev.trimtab.workflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,28 @@ public record State(
         int shared = earlier.steps.isEmpty() ? 0 : steps.indexOf(earlier.steps.getLast()) + 1;
         List<Step> added = steps.subList(shared, steps.size());
         return new State(status, input, frames, data, context, pending, undos, undoing, added, count, problem);
+    }
+
+    /** The same with the timeouts of its pending step moved by some time. */
+    public State postponed(Duration time) {
+        return pending == null
+                ? this
+                : new State(
+                        status,
+                        input,
+                        frames,
+                        data,
+                        context,
+                        new Pending(
+                                pending.number(),
+                                pending.since().plus(time),
+                                pending.effect().postponed(time),
+                                pending.made()),
+                        undos,
+                        undoing,
+                        steps,
+                        count,
+                        problem);
     }
 
     /** How an instance is. */

@@ -130,4 +130,8 @@ public final class ChangeOutput {
             terminal.warn((warnings.size() - WARNINGS_SHOWN) + " more; the answer in JSON has all");
         }
     }
+
+    public Terminal terminal() {
+        return terminal;
+    }
 }

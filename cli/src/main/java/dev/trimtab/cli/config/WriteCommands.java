@@ -69,10 +69,11 @@ public final class WriteCommands {
             if (isInWaves && !isTransaction) {
                 throw new WrongInputException("--rollout is for many targets; choose them with --selector");
             }
-            if (isTransaction && change.canAsk()) {
+            if (isTransaction
+                    && (change.canAsk() || (isInWaves && change.options().dryRun()))) {
                 return rollout.make(api, change, body(call));
             }
-            return isInWaves && !change.options().dryRun()
+            return isInWaves
                     ? RolloutOption.starter().change(api, body(call), rollout.wanted(change.options(), change.output()))
                     : change.send(api, call.request());
         });

@@ -6,9 +6,11 @@ import dev.trimtab.cli.common.ChangeOptions;
 import dev.trimtab.cli.common.ChangeOutput;
 import dev.trimtab.cli.common.OutputOptions;
 import dev.trimtab.cli.common.PlannedChange;
+import dev.trimtab.cli.common.Terminal;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.WrongInputException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Stack;
@@ -40,11 +42,15 @@ public final class RolloutOption {
         /** The {@code body} is that of a transaction. */
         int change(ApiClient api, JsonNode body, Wanted wanted);
 
+        /** Lines about the waves that a change would have. */
+        List<String> preview(ApiClient api, JsonNode body, String policy);
+
         int template(ApiClient api, String service, String template, Wanted wanted);
     }
 
     /** How a rollout is to be started; {@code policy} is empty for none. */
-    public record Wanted(String policy, boolean detaches, ChangeOptions options, OutputOptions output) {}
+    public record Wanted(
+            String policy, boolean detaches, ChangeOptions options, OutputOptions output, Terminal terminal) {}
 
     /** The word after a bare {@code --rollout} is an argument of the command, such as a folder. */
     static final class OnlyAttached implements IParameterPreprocessor {
@@ -70,11 +76,19 @@ public final class RolloutOption {
     }
 
     public Wanted wanted(ChangeOptions options, ChangeOutput output) {
-        return new Wanted(Objects.requireNonNull(policy), detaches, options, output.format());
+        return new Wanted(Objects.requireNonNull(policy), detaches, options, output.format(), output.terminal());
     }
 
     /** Makes a change in waves if the option is given, and otherwise as one transaction. */
     public int make(ApiClient api, PlannedChange change, ObjectNode body) throws IOException {
+        if (policy != null
+                && isGiven(change.options())
+                && (change.canAsk() || change.options().dryRun())) {
+            starter()
+                    .preview(api, body, policy)
+                    .forEach(change.output().terminal().err()::println);
+            change.output().terminal().err().flush();
+        }
         return isGiven(change.options())
                 ? change.make(
                         api, body, planned -> starter().change(api, planned, wanted(change.options(), change.output())))

@@ -50,7 +50,7 @@ public final class LocalCommands {
         var backup = restore.argument("FILE", "the backup");
         var way = restore.oneOf(
                 "--hold",
-                "sends nothing to a backend that differs, until you adopt or correct it; the default at a terminal",
+                "sends nothing to a backend that differs, and pauses all that acts by itself, until you decide; the default at a terminal",
                 "--no-hold",
                 "sends the backup's configuration to every backend");
         restore.executes(() -> {

@@ -159,7 +159,8 @@ final class ModelsAddCommand implements Callable<Integer> {
             } catch (RefusedException e) {
                 if (lenient
                         || e.problem().violations().stream()
-                                .noneMatch(one -> one.message().contains("is fixed once"))) {
+                                .noneMatch(one -> one.rule().equals("model")
+                                        && !one.value().isEmpty())) {
                     throw e;
                 }
                 // A release before 0.5.0 may have added it with this very command.

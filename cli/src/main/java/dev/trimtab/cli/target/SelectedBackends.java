@@ -79,6 +79,9 @@ record SelectedBackends(Terminal terminal, OutputOptions output) {
                             one.target()));
         }
         var lines = new Lines();
+        outcomes.forEach(one -> Stream.ofNullable(one.drift())
+                .flatMap(drift -> drift.revokedOrEmpty().stream())
+                .forEach(path -> lines.add("a correction would give access again: {} {}", one.target(), path)));
         if (!differences.isEmpty()) {
             lines.addAll(table(differences, "path", "backend has", "intended", "targets"))
                     .add("");

@@ -126,6 +126,11 @@ public final class TargetCommands {
         var frees = drift.flag(
                 "--free-values",
                 "with --correct: lets pools allocate the values again that were found on the backend after a restore");
+        var access = drift.oneOf(
+                "--withhold-access",
+                "with --correct after a restore: first suspends the SIM cards and deletes the accounts that have no access at the backend",
+                "--restore-access",
+                "with --correct after a restore: gives them access again");
         var approval = drift.options(new ApprovalOption());
         drift.reword("--request-approval", "requests an approval if --adopt needs a second person; see 'approvals'");
 
@@ -143,12 +148,19 @@ public final class TargetCommands {
             if (frees.get() && !way.get().equals("--correct")) {
                 throw new WrongInputException("--free-values needs --correct");
             }
+            if (!access.get().isEmpty() && !way.get().equals("--correct")) {
+                throw new WrongInputException(access.get() + " needs --correct");
+            }
+            String deciding = access.get().replaceAll("^--|-access$", "");
             String freeing = frees.get() ? "true" : "";
             if (selector.isGiven()) {
                 Call<Void, BackendOutcomesDto> call = switch (way.get()) {
                     case "--adopt" ->
                         approval.addTo(Call.of(TargetsApi.ADOPT_SELECTED).filter("dry-run", trying));
-                    case "--correct" -> Call.of(TargetsApi.CORRECT_SELECTED).filter("free-values", freeing);
+                    case "--correct" ->
+                        Call.of(TargetsApi.CORRECT_SELECTED)
+                                .filter("free-values", freeing)
+                                .filter("access", deciding);
                     default -> Call.of(TargetsApi.COMPARE_SELECTED);
                 };
                 return new SelectedBackends(drift.terminal(), output).run(api, selector.addTo(call));
@@ -164,7 +176,9 @@ public final class TargetCommands {
             } else if (way.get().equals("--correct")) {
                 output.print(
                         api,
-                        Call.of(TargetsApi.CORRECT_DRIFT, name).filter("free-values", freeing),
+                        Call.of(TargetsApi.CORRECT_DRIFT, name)
+                                .filter("free-values", freeing)
+                                .filter("access", deciding),
                         _ -> Lines.of("the backend of {} gets the configuration again", name));
             } else {
                 DriftDto found = output.print(api, Call.of(TargetsApi.GET_DRIFT, name), one -> differences(one, name));
@@ -178,8 +192,8 @@ public final class TargetCommands {
         });
     }
 
-    private static List<String> differences(DriftDto drift, String target) {
-        var lines = new Lines();
+    public static List<String> differences(DriftDto drift, String target) {
+        var lines = new Lines().addEach("a correction would give access again: {}", drift.revokedOrEmpty());
         drift.backendsOrEmpty().stream()
                 .filter(one -> !one.known())
                 .forEach(one -> lines.add("backend {} is not compared: {}", one.name(), one.reasonOr("see its state")));

@@ -43,6 +43,9 @@ public final class WorkflowCommands {
                 workflows.verb("retry", "Retries the failed step of an instance."),
                 (id, _) -> Call.of(WorkflowsApi.RETRY_WORKFLOW_INSTANCE, id).rawBody(Json.object()));
         decide(
+                workflows.verb("resume", "Resumes a paused instance."),
+                (id, _) -> Call.of(WorkflowsApi.RESUME_WORKFLOW_INSTANCE, id).rawBody(Json.object()));
+        decide(
                 workflows.verb("skip", "Skips the failed step of an instance, and continues. Give the reason with -m."),
                 (id, why) -> Call.of(WorkflowsApi.SKIP_WORKFLOW_STEP, id).body(new ReasonDto(why)));
         decide(

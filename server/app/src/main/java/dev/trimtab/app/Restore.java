@@ -21,8 +21,9 @@ final class Restore {
                             + "; users have the passwords of the backup. The first start ends all sessions, and lists the tokens that are valid again, even if they were revoked after the backup");
             if (holds) {
                 System.out.println(
-                        "trimtab: a backend that differs will get nothing. When the server runs, see \"trimtab drift -l '*'\"");
+                        "trimtab: a backend that differs will get nothing, and timers, workflows and Git will be paused");
             }
+            System.out.println("trimtab: when the server runs, go through 'trimtab restore-report'");
             return 0;
         } catch (StartException | IOException e) {
             System.err.println("trimtab: nothing was restored: " + e.getMessage());

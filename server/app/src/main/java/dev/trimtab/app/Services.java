@@ -11,6 +11,7 @@ import dev.trimtab.api.feature.Features;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
+import dev.trimtab.api.platform.RestoreHold;
 import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;
@@ -214,6 +215,12 @@ final class Services implements AutoCloseable {
                                 ? ""
                                 : ". These tokens are valid again, even if they were revoked after the backup: "
                                         + String.join(", ", tokens) + ". 'trimtab sessions --all' lists them")));
+        Path hold = config.data().resolve(BackupFile.HOLD);
+        var restore = new RestoreHold(platform.kernel(), platform.workflows(), southbound);
+        if (Files.exists(hold) || restore.isDue()) {
+            restore.begin(Files.exists(hold));
+            Files.deleteIfExists(hold);
+        }
         identities.sessionList().controllers().forEach(this::supervise);
         supervise(PluginFolder.open(
                 config.plugins(),
@@ -223,11 +230,7 @@ final class Services implements AutoCloseable {
         Canonicalization.ofLoading(transactions, targets, say).ifPresent(this::supervise);
         Canonicalization.run(transactions, targets, say);
         supervise(transactions.confirmedCommits().timer());
-        Path hold = config.data().resolve(BackupFile.HOLD);
-        if (Files.exists(hold)) {
-            southbound.holdAll();
-            Files.delete(hold);
-        }
+
         parts.keep(southbound)
                 .start(
                         standby.supervisor(),

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.trimtab.claims.Claims;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Change;
 import dev.trimtab.core.feed.Targets;
@@ -151,6 +152,33 @@ final class BackendController implements Controller {
 
     boolean hasDrifted() {
         return report.differs();
+    }
+
+    boolean isHeld() {
+        return hold.isOn();
+    }
+
+    boolean onlyReleases(Lineage change) {
+        Session running = session;
+        return running != null && running.drivers().onlyReleases(change);
+    }
+
+    /** Blocks. */
+    boolean answers(TargetSnapshot configuration) {
+        Session running = session;
+        return running != null && running.drivers().answers(configuration);
+    }
+
+    /** May block. */
+    boolean hasRollbackTimer() {
+        Session running = session;
+        try {
+            return running != null
+                    && running.backend().session() != 0
+                    && running.backend().rollbackTimer().isPresent();
+        } catch (BackendUnavailableException _) {
+            return false;
+        }
     }
 
     boolean isConnected() {

@@ -1,6 +1,7 @@
 package dev.trimtab.southbound;
 
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -37,10 +38,10 @@ final class BackendEffects implements EffectSource {
     }
 
     @Override
-    public List<DestructiveEffect> ofChange(
-            TargetSnapshot before, TargetSnapshot after, boolean isUndo, boolean isUnconfirmed) {
+    public List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
         return controllers.apply(before.target()).stream()
-                .flatMap(backend -> ask(backend, before, after, isUndo, isUnconfirmed).stream())
+                .filter(backend -> !backend.onlyReleases(lineage))
+                .flatMap(backend -> ask(backend, before, after, lineage.isUndo(), lineage.isTimed()).stream())
                 .toList();
     }
 
@@ -50,6 +51,12 @@ final class BackendEffects implements EffectSource {
                 .filter(backend -> backend.connection().deletesOnRemoval())
                 .flatMap(backend -> ask(backend, present, null, false, isUnconfirmed).stream())
                 .toList();
+    }
+
+    @Override
+    public boolean isHeld(TargetId target) {
+        return !targets.backends(target).isEmpty()
+                && controllers.apply(target).stream().anyMatch(BackendController::isHeld);
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
@@ -35,6 +36,7 @@ import dev.trimtab.southbound.drift.Drift;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.ReportedDrift;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.state.StateReport;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -230,9 +232,25 @@ public final class BackendService {
 
     /** Compares each backend now, and changes nothing. A reason may name any place, so it is for readers of the whole target. */
     public List<VisibleDrift> drift(Principal principal, TargetId target) {
-        VisibleTarget visible = reads.read(principal, Action.READ, target);
+        return visible(reads.read(principal, Action.READ, target), backends.drift(target));
+    }
+
+    /** The results of the last comparisons, which asks no backend. */
+    public List<VisibleDrift> lastDrift(Principal principal, TargetId target) {
+        return visible(reads.read(principal, Action.READ, target), backends.lastDrift(target));
+    }
+
+    /** The SIM cards and accounts that a correction would give access again, by the last comparison. */
+    public List<Path> revoked(Principal principal, TargetId target) {
+        return backends.revocations(target).orElse(List.of()).stream()
+                .map(Revocation::entry)
+                .filter(reads.read(principal, Action.READ, target).visibility()::visible)
+                .toList();
+    }
+
+    private static List<VisibleDrift> visible(VisibleTarget visible, List<Checked> all) {
         Visibility visibility = visible.visibility();
-        return backends.drift(target).stream()
+        return all.stream()
                 .map(one -> {
                     Drift found = one.drift().orElse(new Drift(Instant.EPOCH, List.of(), 0));
                     return new VisibleDrift(
@@ -257,11 +275,46 @@ public final class BackendService {
                 && (!node.hasSecrets() || ReportedDrift.isDescription(unfit, node));
     }
 
-    /** Gives the backends the configuration again. That changes no configuration, but needs the right to change all of it. */
-    public void correct(Principal principal, TargetId target, boolean freesValues) {
-        requireChangeOfAll(principal, target);
+    /** What a correction after a restore does with the access that the backend has taken away. */
+    public enum Access {
+        UNDECIDED,
+        RESTORE,
+        WITHHOLD
+    }
+
+    /** Gives the backends the configuration again. That needs the right to change all of it. */
+    public void correct(Principal principal, TargetId target, boolean freesValues, Access access) {
+        VisibleTarget visible = requireChangeOfAll(principal, target);
         requireBackend(target);
+        if (access != Access.RESTORE && backends.isHeldAfterRestore(target)) {
+            withhold(principal, visible, access);
+        }
         backends.correct(principal, target, freesValues);
+    }
+
+    private void withhold(Principal principal, VisibleTarget visible, Access access) {
+        TargetId target = visible.view().snapshot().target();
+        var _ = backends.drift(target);
+        List<Revocation> revoked = backends.revocations(target)
+                .orElseThrow(() -> new Failure.FailedPrecondition(
+                                "the backend cannot be read now, so it is not known whom a correction would give access again. Wait for it, or accept that with --restore-access")
+                        .asException());
+        if (revoked.isEmpty()) {
+            return;
+        }
+        if (access == Access.UNDECIDED) {
+            throw new Failure.FailedPrecondition(
+                            "a correction would give access again to " + StateReport.listed(revoked(principal, target))
+                                    + ". Leave that out with --withhold-access, which suspends such cards and deletes such accounts in the configuration, or allow it with --restore-access")
+                    .asException();
+        }
+        transactions.commit(new Command(
+                principal,
+                revoked.stream().map(one -> one.operation(target)).toList(),
+                "access that the backend had taken away is withheld",
+                "",
+                Map.of(target, visible.revision()),
+                false));
     }
 
     /**

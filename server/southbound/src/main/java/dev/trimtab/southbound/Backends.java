@@ -13,6 +13,7 @@ import dev.trimtab.southbound.backend.Remark;
 import dev.trimtab.southbound.drift.Checked;
 import dev.trimtab.southbound.driver.BackendPreview;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.Revocation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,31 @@ public interface Backends {
 
     /** Compares each of the target's backends with what it was given. Changes nothing. */
     List<Checked> drift(TargetId target);
+
+    /** The results of the last comparisons. Does not block. */
+    default List<Checked> lastDrift(TargetId target) {
+        return List.of();
+    }
+
+    /** Whether each of the target's backends answers a read now. */
+    default boolean answers(TargetId target) {
+        return reaches(target);
+    }
+
+    /** Whether each of its backends is known to undo an unconfirmed commit by itself. */
+    default boolean hasRollbackTimers(TargetId target) {
+        return false;
+    }
+
+    /** Whether one of its backends is held after a restore. */
+    default boolean isHeldAfterRestore(TargetId target) {
+        return false;
+    }
+
+    /** The access that correcting those backends would give back, by their last comparison; empty if one could not be read. */
+    default Optional<List<Revocation>> revocations(TargetId target) {
+        return Optional.of(List.of());
+    }
 
     /**
      * Gives the target's backends their configuration again, whatever they have, and ends their holds.

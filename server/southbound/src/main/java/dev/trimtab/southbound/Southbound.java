@@ -39,6 +39,7 @@ import dev.trimtab.southbound.driver.Mastership;
 import dev.trimtab.southbound.driver.Releases;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.Overwritten;
 import dev.trimtab.southbound.records.Results;
@@ -123,7 +124,7 @@ public final class Southbound implements Backends, AutoCloseable {
         this.controllers = new BackendControllers(targets, reports);
         this.releases = new Releases(store, targets, connector, mastership, controllers::retryAt);
         this.holds = new Holds(store, targets::backends);
-        this.unrestored = new UnrestoredTargets(store, controllers::restart);
+        this.unrestored = new UnrestoredTargets(store, controllers::restart, this::hold);
     }
 
     /** The targets whose backends get nothing. */
@@ -133,9 +134,18 @@ public final class Southbound implements Backends, AutoCloseable {
 
     /** Holds every backend, after a restore. Called before {@link #start}. */
     public void holdAll() {
-        holds.begin(targets.matching(Selector.parse("*")).stream()
+        hold(targets.matching(Selector.parse("*")));
+    }
+
+    private void hold(Collection<TargetId> some) {
+        holds.begin(some.stream()
                 .flatMap(target -> targets.backends(target).stream().map(name -> new BackendId(target, name)))
                 .toList());
+    }
+
+    /** Whether the objects of a removed target are still to be deleted. */
+    public boolean hasDeletions() {
+        return releases.hasDeletions();
     }
 
     /** Starts without an observer, and without leaves that the environment owns. */
@@ -216,6 +226,45 @@ public final class Southbound implements Backends, AutoCloseable {
             return List.of();
         }
         return all;
+    }
+
+    @Override
+    public List<Checked> lastDrift(TargetId target) {
+        return controllers.of(target).stream()
+                .flatMap(backend -> backend.watch().stream())
+                .map(DriftWatch::last)
+                .toList();
+    }
+
+    @Override
+    public boolean answers(TargetId target) {
+        return targets.find(target).stream()
+                .allMatch(
+                        view -> controllers.of(target).stream().allMatch(backend -> backend.answers(view.snapshot())));
+    }
+
+    @Override
+    public boolean hasRollbackTimers(TargetId target) {
+        return drives(target) && controllers.of(target).stream().allMatch(BackendController::hasRollbackTimer);
+    }
+
+    @Override
+    public boolean isHeldAfterRestore(TargetId target) {
+        return controllers.of(target).stream().anyMatch(backend -> holds.has(backend.id()));
+    }
+
+    @Override
+    public Optional<List<Revocation>> revocations(TargetId target) {
+        List<Optional<List<Revocation>>> all = controllers.of(target).stream()
+                .filter(backend -> holds.has(backend.id()))
+                .map(backend -> backend.watch().flatMap(DriftWatch::revocations))
+                .toList();
+        return all.contains(Optional.<List<Revocation>>empty())
+                ? Optional.empty()
+                : Optional.of(all.stream()
+                        .flatMap(one -> one.orElseThrow().stream())
+                        .distinct()
+                        .toList());
     }
 
     @Override

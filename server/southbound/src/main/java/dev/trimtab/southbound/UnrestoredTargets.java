@@ -5,6 +5,7 @@ import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.model.TargetId;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,9 +24,11 @@ public final class UnrestoredTargets {
     private static final int REASON_MAX = 1000;
 
     private final Consumer<TargetId> onChange;
+    private final Consumer<Collection<TargetId>> hold;
 
     /** @param onChange called with a target that has been marked or released */
-    public UnrestoredTargets(RecordStore store, Consumer<TargetId> onChange) {
+    public UnrestoredTargets(RecordStore store, Consumer<TargetId> onChange, Consumer<Collection<TargetId>> hold) {
+        this.hold = hold;
         this.reasons = new Table<>(store, "unrestored/", Codec.TEXT);
         this.onChange = onChange;
     }
@@ -66,6 +69,11 @@ public final class UnrestoredTargets {
     public void release(TargetId target) {
         reasons.put(target.value(), "");
         onChange.accept(target);
+    }
+
+    /** Has the backends of marked targets compared before they get anything, as after a restore. */
+    public void hold(Collection<TargetId> targets) {
+        hold.accept(targets);
     }
 
     public boolean isReleased(TargetId target) {

@@ -138,30 +138,40 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
             logOut(http, leader, ended);
             WrongClock.set(cluster.folder(leader), Duration.ofDays(1));
             await().atMost(SETTLED).until(() -> {
-lead(leader);
-return send(http, leader, "GET", "/api/v1/me", other).get() == 401; });
-logOut(http, leader, login(leader));
+                lead(leader);
+                return send(http, leader, "GET", "/api/v1/me", other).get() == 401;
+            });
+            logOut(http, leader, login(leader));
             load.awaitWritesAt(cluster.nodes());
 
             WrongClock.set(cluster.folder(leader), Duration.ZERO);
             awaitStatus(http, leader, "GET", "/api/v1/me", other, 200);
 
-            assertThat(await().atMost(SETTLED).until(() -> send(http, leader, "GET", "/api/v1/me", ended).get(), status -> status < 500)).isEqualTo(401);
+            assertThat(await().atMost(SETTLED)
+                            .until(
+                                    () -> send(http, leader, "GET", "/api/v1/me", ended)
+                                            .get(),
+                                    status -> status < 500))
+                    .isEqualTo(401);
         }
     }
 
     private void lead(int node) {
-await().atMost(SETTLED).ignoreException(ClusterException.class).until(() -> {
-cluster.send(node, new NodeCommand.TransferLeader("node-" + node));
-return cluster.awaitReady() == node; });
-}
+        await().atMost(SETTLED).ignoreException(ClusterException.class).until(() -> {
+            cluster.send(node, new NodeCommand.TransferLeader("node-" + node));
+            return cluster.awaitReady() == node;
+        });
+    }
 
-/** A logout whose answer has timed out may have ended the session, so that its retry gets 401. */
-private void logOut(HttpClient http, int node, String token) {
-await().atMost(SETTLED).until(() -> List.of(204, 401).contains(send(http, node, "POST", "/api/v1/logout", token).get()));
-}
+    /** A logout whose answer has timed out may have ended the session, so that its retry gets 401. */
+    private void logOut(HttpClient http, int node, String token) {
+        await().atMost(SETTLED)
+                .until(() -> List.of(204, 401)
+                        .contains(send(http, node, "POST", "/api/v1/logout", token)
+                                .get()));
+    }
 
-private String login(int node) {
+    private String login(int node) {
         return faulty.untilAnswered(List.of(node), clients -> clients.rest("POST", "/api/v1/login", "", ""))
                 .path("token")
                 .asText();

@@ -2,7 +2,6 @@ package dev.trimtab.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.nio.file.Files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.start.DataKeyFile;
@@ -14,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
@@ -31,8 +31,11 @@ record ClusterRestore(FaultyCluster faulty, Path folder, String token) {
         try (var http = HttpClient.newHttpClient();
                 var load = new RegisterClients(cluster, token)) {
             await("a backup").atMost(FaultyCluster.SETTLED).ignoreExceptions().until(() -> {
-Files.deleteIfExists(backup);
-return http.send(request("/api/v1/backup").build(), BodyHandlers.ofFile(backup)).statusCode() == 200; });
+                Files.deleteIfExists(backup);
+                return http.send(request("/api/v1/backup").build(), BodyHandlers.ofFile(backup))
+                                .statusCode()
+                        == 200;
+            });
             load.awaitWritesAt(cluster.nodes());
         }
         JsonNode newest = faulty.untilAnswered(

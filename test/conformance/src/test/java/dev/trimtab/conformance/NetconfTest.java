@@ -380,6 +380,37 @@ class NetconfTest {
                 .asText();
     }
 
+    @Test
+    void waveThatCutsTheDeviceOffReturnsByItself() throws Exception {
+        start();
+        connect("");
+        apply("PUT", radio, "{'power':1}");
+        send(
+                "PUT",
+                "/system/v1.0.x/system/system/rollouts/policy/timed",
+                json("{'confirm-within':7200,'soak-time':3000}"));
+        JsonNode started = send(
+                "POST",
+                "/api/v1/rollouts/changes?policy=timed",
+                json("{'operations':[{'operation':'update','target':'" + name
+                        + "','path':'/radio/power','value':2}]}"));
+        String rollout = "/api/v1/rollouts/" + started.path("id").asText();
+        assertThat(started.path("warnings").toString()).doesNotContain("no rollback timer");
+        await().until(() -> send("GET", rollout, "").at("/waiting/for").asText().contains("soak time"));
+        assertThat(other.read("running", "//power")).containsExactly("2");
+
+        relay.setDown(true);
+        relay.cut();
+
+        await().pollInterval(Duration.ofMillis(200))
+                .until(() -> other.read("running", "//power").equals(List.of("1")));
+        send("PATCH", "/system/v1.0.x/system/system/rollouts/policy/timed", json("{'ready-timeout':1}"));
+        await().until(() -> send("GET", rollout, "").path("status").asText().equals("rolled-back"));
+        relay.setDown(false);
+        awaitInSync();
+        assertThat(other.read("running", "//power")).containsExactly("1");
+    }
+
     private void start(String... options) throws Exception {
         device = new Netconfd(Program.HOME, folder.resolve(name), options);
         relay = Relay.to(device.port());

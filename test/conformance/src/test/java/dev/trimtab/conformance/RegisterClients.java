@@ -38,7 +38,7 @@ final class RegisterClients implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LEAF = "/traffic-class[traffic-class-id=register]/description";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
-private static final int PAUSE_FACTOR = Scale.isThorough() ? 1 : 3;
+    private static final int PAUSE_FACTOR = Scale.isThorough() ? 1 : 3;
 
     /** Also the clients of a later load write values of their own. */
     private static final AtomicLong values = new AtomicLong();
@@ -199,7 +199,8 @@ private static final int PAUSE_FACTOR = Scale.isThorough() ? 1 : 3;
         pauseFactor = Scale.isThorough() ? 1 : 16;
         try {
             work.run();
-        } finally { pauseFactor = PAUSE_FACTOR;
+        } finally {
+            pauseFactor = PAUSE_FACTOR;
         }
     }
 

@@ -39,8 +39,9 @@ class TutorialsTest {
         Path launcher = folder.resolve("trimtab");
         Files.writeString(launcher, """
                 #!/bin/sh
-                if [ "$1" = up ]; then shift; exec %s "$@"; fi
-                exec %s "$@"
+                if [ "$1" = up ]; then shift; exec %1$s "$@"; fi
+                if [ "$1" = restore ]; then exec %1$s "$@"; fi
+                exec %2$s "$@"
                 """.formatted(
                         quoted("server/app/target/trimtab-server.jar"), quoted("cli/target/trimtab-cli.jar")));
         assertThat(launcher.toFile().setExecutable(true)).isTrue();

@@ -1,15 +1,48 @@
 package dev.trimtab.workflow.runtime;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.trimtab.core.authz.Principal;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What has led to an instance.
  *
  * @param requester whose request or change began it all
  * @param workflows how many instances of each workflow have started each other since, by a change or by {@code run}
+ * @param starter null unless somebody has started this very instance
  */
-public record Cause(String requester, Map<String, Integer> workflows) {
+public record Cause(
+        String requester,
+        Map<String, Integer> workflows,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Starter starter) {
+    /**
+     * Whose rights an instance depends on, with the groups that they had then.
+     *
+     * @param isAuthor whether it makes only their own change, in their name. They may then see and steer it without rights to its workflow
+     */
+    public record Starter(String subject, Set<String> groups, String method, boolean isAuthor) {
+        Principal principal() {
+            return new Principal(subject, groups, method);
+        }
+    }
+
+    Cause startedBy(Principal principal, boolean isAuthor) {
+        return new Cause(
+                requester,
+                workflows,
+                new Starter(principal.subject(), principal.groups(), principal.method(), isAuthor));
+    }
+
+    boolean isOwnOf(Principal principal) {
+        return starter != null
+                && starter.isAuthor()
+                && starter.subject().equals(principal.subject())
+                && starter.principal().hasAccount() == principal.hasAccount();
+    }
+
     /** Most instances of one workflow in a chain for a trigger to start another. A longer chain is taken for a loop. */
     public static final int ROUNDS_MAX = 3;
 
@@ -18,14 +51,14 @@ public record Cause(String requester, Map<String, Integer> workflows) {
     }
 
     public static Cause by(String requester) {
-        return new Cause(requester, Map.of());
+        return new Cause(requester, Map.of(), null);
     }
 
     /** The cause of whatever an instance starts. */
     static Cause of(Instance instance) {
         Map<String, Integer> workflows = new HashMap<>(instance.cause().workflows());
         workflows.merge(instance.workflow(), 1, Integer::sum);
-        return new Cause(instance.cause().requester(), workflows);
+        return new Cause(instance.cause().requester(), workflows, null);
     }
 
     boolean isLoopFor(String workflow) {

@@ -135,6 +135,7 @@ final class DryRun {
                 assumed.add("it has waited for " + wait.waitingFor());
                 yield Engine.Answer.of(wait.memo());
             }
+            case StepFunction.Pause pause -> Engine.Answer.of(pause.memo());
             case StepFunction.Commit commit ->
                 Engine.Answer.of(commit.value().setAll((ObjectNode)
                         change(commit.change(), commit.author()).value()));

@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.trimtab.core.port.alarm.Resource;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
@@ -7,6 +8,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Dialect;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.State;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +46,25 @@ public record Instance(
         @Nullable Pause pause) {
 
     /** While it lasts, the instance takes no step. */
-    public record Pause(String by, String reason, Instant since) {}
+    public record Pause(String by, String reason, Instant since) {
+        /** No account has these names. */
+        private static final String SERVER = "the server";
+
+        private static final String RESTORE = "the restore";
+
+        static Pause ofServer(String reason, Instant since) {
+            return new Pause(SERVER, reason, since);
+        }
+
+        public static Pause ofRestore(Instant since) {
+            return new Pause(RESTORE, "the server was restored, and this may be out of date", since);
+        }
+
+        @JsonIgnore
+        public boolean isByServer() {
+            return by.equals(SERVER) || by.equals(RESTORE);
+        }
+    }
 
     public Instance { // a record of data format 2 has neither
         dialect = Objects.requireNonNullElse(dialect, Dialect.ORIGINAL);
@@ -58,6 +78,23 @@ public record Instance(
                 Path.parse("/system/workflows")
                         .child(new PathElement("workflow", Map.of("name", workflow, "version", version)))
                         .child("instances"));
+    }
+
+    @JsonIgnore
+    public boolean isPausedByRestore() {
+        return pause != null && pause.by().equals(Pause.RESTORE);
+    }
+
+    /** Its timeouts go on where the pause has stopped them. After a restore they begin again. */
+    Instance resumed(Cause next, Instant now) {
+        State.Pending pending = state.pending();
+        State later = pending == null || pause == null
+                ? state
+                : state.postponed(Duration.between(
+                        isPausedByRestore() || pending.since().isAfter(pause.since()) ? pending.since() : pause.since(),
+                        now));
+        return new Instance(
+                id, workflow, version, by, key, started, ended, parent, heard, keepsKey, later, dialect, next, null);
     }
 
     Instance paused(@Nullable Pause next) {

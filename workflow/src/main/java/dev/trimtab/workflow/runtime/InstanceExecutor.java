@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -61,6 +62,9 @@ final class InstanceExecutor {
     /** The request for approval that it waits for; empty for none. */
     private String request = "";
 
+    /** Null unless it has to wait for a person. */
+    private Instance.@Nullable Pause pause;
+
     InstanceExecutor(
             WorkflowServices parts, Instances instances, Runner runner, Workflow workflow, Instances.Kept kept) {
         this.parts = parts;
@@ -97,7 +101,15 @@ final class InstanceExecutor {
             next = decision.of(engine, answer(engine.retry(state, now()), earlier(pending)), now());
         }
         state = next;
-        return save();
+        boolean isSaved = save();
+        if (isSaved
+                && pending != null
+                && !pending.equals(next.pending())
+                && pending.effect() instanceof Effect.Call call
+                && call.memo().has(Effect.Call.REQUEST)) {
+            parts.withdraw().accept(call.memo().path(Effect.Call.REQUEST).asText());
+        }
+        return isSaved;
     }
 
     private static boolean isCommitted(State.Pending pending) {
@@ -174,10 +186,12 @@ final class InstanceExecutor {
     /** Keeps where the instance stands; false if somebody else has changed it, and then it stands as they have left it. */
     private boolean save() {
         Instance before = kept.instance();
-        if (state.equals(before.state())) {
+        if (state.equals(before.state()) && pause == null) {
             return true;
         }
-        Instance next = before.with(state, now());
+        Instance next = pause == null
+                ? before.with(state, now())
+                : before.with(state, now()).paused(pause);
         if (state.pending() != null && state.pending().effect() instanceof Effect.AwaitEvent) {
             next = next.heard(Math.max(before.heard(), known));
         }
@@ -220,13 +234,17 @@ final class InstanceExecutor {
         try {
             return switch (pending.effect()) {
                 case Effect.Read read -> engine.answer(state, Engine.Answer.of(read(read)), now());
-                case Effect.Change change -> change(pending, change, false, null);
-                case Effect.Call call when call.function().equals(ActionStep.FUNCTION) -> action(call);
+                case Effect.Change change ->
+                    forStarter(() -> change(
+                            pending,
+                            new StepFunction.Commit(change, JsonNodeFactory.instance.objectNode(), false, null)));
+                case Effect.Call call
+                when call.function().equals(ActionStep.FUNCTION) -> forStarter(() -> action(call));
                 case Effect.Call call -> call(pending, call);
                 case Effect.Outcome outcome -> outcome(outcome);
                 case Effect.Condition condition -> condition(condition);
-                case Effect.Request request -> request(pending, request);
-                case Effect.Child child -> child(pending, child);
+                case Effect.Request request -> forStarter(() -> request(pending, request));
+                case Effect.Child child -> forStarter(() -> child(pending, child));
                 case Effect.Timer timer ->
                     isOver(timer.until())
                             ? engine.answer(state, Engine.Answer.of(NullNode.getInstance()), now())
@@ -251,6 +269,49 @@ final class InstanceExecutor {
             return engine.refuse(state, Problems.of(e.failure()), now());
         } catch (ProblemException e) {
             return engine.refuse(state, e.problem(), now());
+        }
+    }
+
+    private interface Act {
+        @Nullable State get() throws ProblemException;
+    }
+
+    /** Pauses in place of a step for which whoever started the instance has lost the right. An undo was agreed with its change. */
+    private @Nullable State forStarter(Act step) throws ProblemException {
+        Optional<String> lost =
+                state.undoing() || Objects.requireNonNull(state.pending()).made()
+                        ? Optional.empty()
+                        : runner.lostRights(kept.instance(), workflow);
+        return lost.isPresent() ? pause(lost.get()) : step.get();
+    }
+
+    private @Nullable State pause(String reason) {
+        pause = Instance.Pause.ofServer(reason, now());
+        return null;
+    }
+
+    /** Makes a change with the present rights of its author, or pauses. */
+    private @Nullable State asAuthor(State.Pending pending, StepFunction.Commit commit) throws ProblemException {
+        Principal author = commit.author();
+        if (author == null || commit.change().undone() != 0) {
+            return change(pending, commit);
+        }
+        Principal present = parts.present().apply(author).orElse(null);
+        if (present == null) {
+            return pause("its author " + author.subject()
+                    + " has been removed or disabled. Abort it, and start it again yourself");
+        }
+        try {
+            return change(
+                    pending,
+                    new StepFunction.Commit(
+                            commit.change(), commit.value(), commit.isUndo(), present, commit.confirmation()));
+        } catch (FailureException e) {
+            if (e.failure() instanceof Failure.Denied || e.failure() instanceof Failure.NotFound) {
+                return pause("its author " + author.subject() + " can no longer make this change: "
+                        + e.failure().message());
+            }
+            throw e;
         }
     }
 
@@ -297,6 +358,10 @@ final class InstanceExecutor {
                 state = Engine.remember(state, wait.memo(), wait.waitingFor());
                 yield sleep(now().plus(wait.delay()));
             }
+            case StepFunction.Pause wanted -> {
+                state = Engine.remember(state, wanted.memo(), "");
+                yield pause(wanted.reason());
+            }
             case StepFunction.Commit commit -> {
                 State before = state;
                 try { // the memo of a call that is made is its answer
@@ -305,11 +370,14 @@ final class InstanceExecutor {
                             state,
                             author == null ? commit.value() : commit.value().put(AUTHOR, author.subject()),
                             "");
-                    yield change(pending, commit.change(), commit.isUndo(), author);
+                    yield forStarter(() -> asAuthor(pending, commit));
                 } finally {
                     state = request.isEmpty()
                             ? before
-                            : Engine.remember(before, call.memo(), "the approval of request " + request);
+                            : Engine.remember(
+                                    before,
+                                    call.memo().<ObjectNode>deepCopy().put(Effect.Call.REQUEST, request),
+                                    "the approval of request " + request);
                 }
             }
         };
@@ -348,9 +416,8 @@ final class InstanceExecutor {
     }
 
     /** The transaction and the state in which it is made are one entry of the log. */
-    private @Nullable State change(
-            State.Pending pending, Effect.Change change, boolean isUndo, @Nullable Principal author)
-            throws ProblemException {
+    private @Nullable State change(State.Pending pending, StepFunction.Commit commit) throws ProblemException {
+        Effect.Change change = commit.change();
         if (pending.made()) {
             return answer(state, earlier(pending));
         }
@@ -358,7 +425,9 @@ final class InstanceExecutor {
         requireRoom(made, answer(state, Long.MAX_VALUE));
         runner.crashes().survived(kept.instance().id());
         try {
-            CommitResult result = parts.transactions().commit(command(pending, change, made, isUndo, author));
+            CommitResult result = parts.transactions()
+                    .commit(command(pending, change, made, commit.isUndo(), commit.author())
+                            .awaiting(commit.confirmation()));
             kept = instances.find(made).orElseThrow();
             // If the transaction was made by an earlier attempt, the instance may be further already.
             return made.isIn(kept.record())
@@ -415,7 +484,7 @@ final class InstanceExecutor {
                         .rollbacks()
                         .undoing(rollback(principal, change.undone(), comment), change.keepsNewer());
         return new Command(
-                        principal,
+                        wanted.principal(),
                         wanted.operations(),
                         comment,
                         key(pending),
@@ -436,7 +505,18 @@ final class InstanceExecutor {
         Transaction undone = History.find(index, parts.store());
         if (undone.principal().equals(principal.subject())
                 && undone.idempotencyKey().text().startsWith(kept.instance().id() + "/")) {
-            return RollbackCommand.automatic(Source.COMPENSATION, principal, index, comment);
+            // An author's change must go back even if they have lost their rights since.
+            return RollbackCommand.automatic(
+                    Source.COMPENSATION,
+                    principal.equals(workflow.principal())
+                            ? principal
+                            : new Principal(
+                                            principal.subject(),
+                                            Sets.union(principal.groups(), Set.of("administrator")),
+                                            principal.method())
+                                    .as(principal.source()),
+                    index,
+                    comment);
         }
         return new RollbackCommand(workflow.principal(), index, comment, "", false);
     }

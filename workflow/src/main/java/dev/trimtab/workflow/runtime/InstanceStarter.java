@@ -49,10 +49,7 @@ public final class InstanceStarter {
      */
     public Optional<Instance> startOnce(
             String key, Principal principal, String name, @Nullable String version, JsonNode input) {
-        if (key.length() > KEY_CHARS_MAX) {
-            throw new Failure.Malformed(Path.ROOT, "an idempotency key has at most " + KEY_CHARS_MAX + " characters")
-                    .asException();
-        }
+
         String id = keyedId(principal, key);
         try {
             if (instances.find(id).isEmpty()) {
@@ -76,6 +73,10 @@ public final class InstanceStarter {
 
     /** The id of the instance that an idempotency key starts. */
     public static String keyedId(Principal principal, String key) {
+        if (key.length() > KEY_CHARS_MAX) {
+            throw new Failure.Malformed(Path.ROOT, "an idempotency key has at most " + KEY_CHARS_MAX + " characters")
+                    .asException();
+        }
         return Hashing.sha256()
                 .hashString(principal.subject() + "\n" + key, StandardCharsets.UTF_8)
                 .toString()
@@ -84,11 +85,37 @@ public final class InstanceStarter {
 
     private Instance start(String id, Principal principal, String name, @Nullable String version, JsonNode input) {
         Workflow workflow = access.startable(principal, name, version);
+        parts.library().guards().forEach(guard -> guard.checkInput(principal, name, input));
+        return start(id, workflow, Cause.by(principal.subject()).startedBy(principal, false), input, null);
+    }
+
+    /** Starts an instance that takes no step until somebody resumes it. */
+    public Instance startPaused(Principal principal, String name, JsonNode input, Instance.Pause pause) {
+        return start(
+                runner.newId(),
+                access.startable(principal, name, null),
+                Cause.by(principal.subject()).startedBy(principal, false),
+                input,
+                pause);
+    }
+
+    /** Starts an instance that commits a principal's own change in their name. That needs no right to the workflow. */
+    public Instance startForAuthor(String key, Principal principal, String name, JsonNode input) {
+        return start(
+                keyedId(principal, key),
+                access.forAuthor(principal, name),
+                Cause.by(principal.subject()).startedBy(principal, true),
+                input,
+                null);
+    }
+
+    private Instance start(String id, Workflow workflow, Cause cause, JsonNode input, Instance.@Nullable Pause pause) {
+        String name = workflow.name();
         requireBounded(input);
-        var start = new Runner.Start(id, name, workflow.version(), principal.subject(), input);
+        var start = new Runner.Start(id, name, workflow.version(), cause.requester(), input, cause);
         Instance instance;
         try {
-            instance = runner.create(start);
+            instance = runner.create(start).paused(pause);
         } catch (ProblemException e) {
             throw new Failure.Malformed(Path.ROOT, e.problem().toString()).asException();
         }

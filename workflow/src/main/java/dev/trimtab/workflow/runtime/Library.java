@@ -2,6 +2,7 @@ package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.hash.Hashing;
+import dev.trimtab.core.authz.Principal;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Encodings;
 import dev.trimtab.workflow.Definition;
@@ -12,9 +13,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,25 @@ public final class Library {
     private final Map<String, Workflow> byText = new ConcurrentHashMap<>();
 
     private final Map<String, Definition> successors = new ConcurrentHashMap<>();
+
+    private final List<Guard> guards = new CopyOnWriteArrayList<>();
+
+    /** A feature's rules for its workflows, which also hold for edited copies and earlier versions. */
+    public interface Guard {
+        /** Throws a {@code FailureException} for an input that must not be stored. */
+        void checkInput(Principal principal, String workflow, JsonNode input);
+
+        /** Whether the approval that an instance waits for must not be its requester's. */
+        boolean needsAnotherPerson(Instance instance);
+    }
+
+    public void add(Guard guard) {
+        guards.add(guard);
+    }
+
+    Stream<Guard> guards() {
+        return guards.stream();
+    }
 
     public void add(String name, Signature signature, StepFunction function) {
         if (functions.putIfAbsent(name, function) != null) {

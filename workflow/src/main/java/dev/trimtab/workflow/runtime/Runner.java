@@ -36,6 +36,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -510,13 +511,24 @@ final class Runner implements Controller, AutoCloseable {
         return alter(id, check, kept -> turn(kept).steer(decision));
     }
 
-    /** Pauses an instance between two steps, or with null resumes it. */
-    Instance pause(String id, Check check, Instance.@Nullable Pause pause) {
+    /** Pauses or resumes an instance between two steps. */
+    Instance pause(String id, Check check, UnaryOperator<Instance> change) {
         return alter(
                 id,
                 check,
-                kept -> instances.commit(instances.replacement(
+                kept -> instances.commit(instances.replacement(kept, instances.encode(change.apply(kept.instance())))));
+    }
+
+    /** Pauses all that run, before the runner starts. */
+    void pauseAll(Instance.Pause pause) {
+        running()
+                .forEach(kept -> instances.commit(instances.replacement(
                         kept, instances.encode(kept.instance().paused(pause)))));
+    }
+
+    /** Why whoever has started an instance may no longer have it act; empty if they may. */
+    Optional<String> lostRights(Instance instance, Workflow workflow) {
+        return new WorkflowAccess(parts, definitions, rights.authorizer(), rights).lostRights(instance, workflow);
     }
 
     private Instance alter(String id, Check check, Predicate<Instances.Kept> alteration) {

@@ -38,15 +38,17 @@ public final class Steering {
 
     /** Skips the step at which an instance has failed. */
     public Instance skip(Principal principal, String id, String reason) {
+        access.requireSteering(
+                principal, workflows.of(workflows.require(principal, id))); // an author may not skip a gate
         String note = "skipped by " + principal.subject() + ": " + reason(reason);
         return steer(principal, id, State.Status.FAILED, (engine, state, now) -> engine.skip(state, note, now));
     }
 
-    /** Keeps an instance from taking another step until it is resumed. Its timeouts keep running. */
+    /** Keeps an instance from taking another step until it is resumed. Its timeouts stop meanwhile. */
     public Instance pause(Principal principal, String id, String reason) {
         var pause = new Instance.Pause(
                 principal.subject(), reason(reason), parts.clock().instant());
-        access.requireSteering(principal, workflows.of(workflows.require(principal, id)));
+        access.requireSteering(principal, workflows.require(principal, id));
         return runner.pause(
                 id,
                 instance -> {
@@ -56,12 +58,12 @@ public final class Steering {
                                 .asException();
                     }
                 },
-                pause);
+                instance -> instance.paused(pause));
     }
 
     /** Ends a pause. */
     public Instance resume(Principal principal, String id) {
-        access.requireSteering(principal, workflows.of(workflows.require(principal, id)));
+        access.requireSteering(principal, workflows.require(principal, id));
         return runner.pause(
                 id,
                 instance -> {
@@ -69,7 +71,11 @@ public final class Steering {
                         throw new Failure.FailedPrecondition("instance " + id + " is not paused").asException();
                     }
                 },
-                null);
+                instance -> instance.resumed(
+                        access.lostRights(instance, workflows.of(instance)).isPresent()
+                                ? instance.cause().startedBy(principal, false)
+                                : instance.cause(),
+                        parts.clock().instant()));
     }
 
     /**
@@ -161,7 +167,7 @@ public final class Steering {
     /** @param wanted null for any status but an end */
     private Instance steer(
             Principal principal, String id, State.@Nullable Status wanted, InstanceExecutor.Decision decision) {
-        access.requireSteering(principal, workflows.of(workflows.require(principal, id)));
+        access.requireSteering(principal, workflows.require(principal, id));
         return runner.steer(
                 id,
                 instance -> {
@@ -198,7 +204,8 @@ public final class Steering {
                         throw new Failure.Denied(by + " is not in group " + approval.group()).asException();
                     }
                     if (approved
-                            && approval.excludesRequester()
+                            && (approval.excludesRequester()
+                                    || parts.library().guards().anyMatch(guard -> guard.needsAnotherPerson(instance)))
                             && by.equals(instance.cause().requester())) {
                         throw new Failure.Denied(by + " asked for this; another member of " + approval.group()
                                         + " has to approve it")

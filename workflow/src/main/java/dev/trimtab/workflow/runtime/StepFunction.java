@@ -3,6 +3,7 @@ package dev.trimtab.workflow.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.Problem;
@@ -67,6 +68,9 @@ public interface StepFunction {
     /** The memo is stored before the next poll, which comes after {@code delay}. */
     record Wait(JsonNode memo, String waitingFor, Duration delay) implements Result {}
 
+    /** The instance is paused with this memo, and polled again when somebody resumes it. */
+    record Pause(JsonNode memo, String reason) implements Result {}
+
     /**
      * Done once the change is committed. If one of its revisions is out of date, the function is polled again.
      *
@@ -78,5 +82,12 @@ public interface StepFunction {
             Effect.Change change,
             ObjectNode value,
             boolean isUndo,
-            @Nullable Principal author) implements Result {}
+            @Nullable Principal author,
+            @Nullable Confirmation confirmation)
+            implements Result {
+        /** One that needs no confirmation. */
+        public Commit(Effect.Change change, ObjectNode value, boolean isUndo, @Nullable Principal author) {
+            this(change, value, isUndo, author, null);
+        }
+    }
 }

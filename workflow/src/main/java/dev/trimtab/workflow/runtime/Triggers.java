@@ -6,6 +6,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.log.history.Transaction;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.workflow.EventFilter;
@@ -122,6 +123,10 @@ final class Triggers {
             if (isOfState || instance.key().isEmpty()) {
                 instance = instance.about(object(event), isOfState);
             }
+            if (isPaused() && instance.ended() == null) {
+                instance =
+                        instance.paused(Instance.Pause.ofRestore(parts.clock().instant()));
+            }
             if (!runner.begin(id, instances.creation(instance))
                     && instances.find(id).isEmpty()) {
                 say(name, "an instance for the same object still runs, or has failed");
@@ -134,6 +139,10 @@ final class Triggers {
             }
             say(name, e.failure().message()); // what is too large stays so, and the others must not wait for it
         }
+    }
+
+    private boolean isPaused() {
+        return LastRestore.pauses(parts.store(), LastRestore.Work.TRIGGERS);
     }
 
     private void say(String workflow, String reason) {
@@ -160,7 +169,7 @@ final class Triggers {
         RuntimeException failure = null;
         for (Workflow workflow : definitions.startable()) {
             try {
-                if (workflow.definition().schedule() != null) {
+                if (workflow.definition().schedule() != null && !isPaused()) {
                     lookAtTime(workflow);
                 }
             } catch (RuntimeException e) {
@@ -174,6 +183,9 @@ final class Triggers {
 
     /** Starts the workflows that the state of backends triggers. */
     void pollState() {
+        if (isPaused()) {
+            return;
+        }
         ofState.look(
                 all().stream().filter(trigger -> trigger.filter().isOfState()).toList(),
                 parts.clock().instant());

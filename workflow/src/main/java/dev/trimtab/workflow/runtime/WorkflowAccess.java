@@ -10,6 +10,7 @@ import dev.trimtab.model.TargetId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ record WorkflowAccess(WorkflowServices parts, Definitions definitions, Authorize
     Predicate<Instance> visibleTo(Principal principal) {
         Map<Workflow.Id, Boolean> decided = new HashMap<>();
         return instance -> decided.computeIfAbsent(Workflow.Id.of(instance), id -> maySeeInstances(principal, id))
+                || instance.cause().isOwnOf(principal)
                 || instance.approval()
                         .filter(one -> principal.groups().contains(one.group()))
                         .isPresent();
@@ -48,6 +50,34 @@ record WorkflowAccess(WorkflowServices parts, Definitions definitions, Authorize
                         .asException());
         requireSteering(principal, workflow);
         return workflow;
+    }
+
+    /** The newest version, for a change that the principal makes with their own rights. */
+    Workflow forAuthor(Principal principal, String name) {
+        parts.transactions().admission().require(new Control(Control.Kind.STEER, principal, name, Duration.ZERO));
+        return definitions
+                .startable(name)
+                .orElseThrow(
+                        () -> new Failure.FailedPrecondition("the workflow " + name + " is disabled").asException());
+    }
+
+    /** An author's rights are checked with each change instead. */
+    Optional<String> lostRights(Instance instance, Workflow workflow) {
+        return Optional.ofNullable(instance.cause().starter())
+                .filter(starter -> !starter.isAuthor()
+                        && parts.present()
+                                .apply(starter.principal())
+                                .filter(now ->
+                                        may(now, Action.WRITE, workflow) && rights.include(now, workflow.groups()))
+                                .isEmpty())
+                .map(starter -> starter.subject()
+                        + " has started it, and no longer has that right. Whoever resumes it takes it over");
+    }
+
+    void requireSteering(Principal principal, Instance instance) {
+        if (!instance.cause().isOwnOf(principal)) {
+            requireSteering(principal, definitions.require(instance.workflow(), instance.version()));
+        }
     }
 
     void requireSteering(Principal principal, Workflow workflow) {

@@ -13,6 +13,8 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param library what features add
  * @param logins reads credentials by their names
  * @param changeRequests gives another value when the request with an id is decided; quick
+ * @param withdraw removes the open request with an id
+ * @param present gives a principal with its present groups; empty if it has been removed
  */
 public record WorkflowServices(
         ConfigStore store,
@@ -35,7 +39,9 @@ public record WorkflowServices(
         Library library,
         CredentialSource logins,
         ActionService actions,
-        Function<String, ?> changeRequests) {
+        Function<String, ?> changeRequests,
+        Consumer<String> withdraw,
+        Function<Principal, Optional<Principal>> present) {
 
     dev.trimtab.core.log.Outcomes outcomes() {
         return new dev.trimtab.core.log.Outcomes(store, targets::backends);

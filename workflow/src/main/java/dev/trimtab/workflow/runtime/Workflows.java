@@ -106,6 +106,11 @@ public final class Workflows implements AutoCloseable {
         return new Steering(parts, this, access, runner);
     }
 
+    /** Pauses every running instance. Called before {@link #start}. */
+    public void pauseAfterRestore() {
+        runner.pauseAll(Instance.Pause.ofRestore(parts.clock().instant()));
+    }
+
     public SecretHolder secretHolder() {
         return new InstanceErasure(instances);
     }

@@ -32,6 +32,11 @@ final class InspectAnswer {
                                 .observe(target.id(), json.isEmpty() ? target.accepted() : target.withDefaults(json)),
                         answer);
             }
+            case PURPOSE_REVOCATIONS ->
+                add(
+                        offered(backend.observer())
+                                .revocations(target.id(), target.withDefaults(request.getConfiguration())),
+                        answer);
             case PURPOSE_CORRECTIONS -> add(offered(backend.observer()).takeCorrections(target.id()), answer);
             case PURPOSE_PREPARE_CORRECTION -> backend.prepareCorrection(target.id());
             case PURPOSE_DISCOVER -> {

@@ -16,4 +16,14 @@ public interface Observer {
     default List<Inspector.Difference> takeCorrections(TargetId target) {
         return List.of();
     }
+
+    /**
+     * The access that a configuration gives and the systems have taken away. After a restore, a person decides whether it comes back.
+     *
+     * @return for each, a leaf with the value that takes the access away in the configuration too, or an entry without a value, to be deleted
+     */
+    default List<Inspector.Difference> revocations(TargetId target, Configuration configuration)
+            throws BackendException {
+        return List.of();
+    }
 }

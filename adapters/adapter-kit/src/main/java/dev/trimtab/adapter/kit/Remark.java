@@ -9,8 +9,9 @@ import java.util.Locale;
  * @param path a list without keys stands for all its entries
  * @param reason a sentence without names and values of the configuration: people who may read only a part of it see it too
  * @param enforced what the system has instead; empty unless the status is {@link Status#DIFFERS}
+ * @param awaitsAttach whether it takes effect by itself when a device attaches again
  */
-public record Remark(Path path, Status status, String reason, String enforced) {
+public record Remark(Path path, Status status, String reason, String enforced, boolean awaitsAttach) {
     /** What became of the node. */
     public enum Status {
         /** The system cannot hold it, and gets nothing of the change. */
@@ -27,6 +28,11 @@ public record Remark(Path path, Status status, String reason, String enforced) {
         public String toString() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
+    }
+
+    /** A remark that lasts. */
+    public Remark(Path path, Status status, String reason, String enforced) {
+        this(path, status, reason, enforced, false);
     }
 
     /** A remark without an enforced value. */

@@ -267,7 +267,8 @@ final class SubscriberBatch implements Batch {
                     putOf(found.imsi()).card,
                     Remark.Status.DIFFERS,
                     ChangeEffects.SESSION_LASTS,
-                    "the session that it has, if any"));
+                    "the session that it has, if any",
+                    true));
         }
         return DocumentWrites.update(
                 found,

@@ -3,9 +3,11 @@ package dev.trimtab.adapter.open5gs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.DestructiveEffect;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.TransactionInfo;
@@ -183,6 +185,27 @@ final class TargetClient implements SystemClient {
                         ? object.with(object.body().deepCopy().put("suspended", true))
                         : object)
                 .toList();
+    }
+
+    @Override
+    public List<Inspector.Difference> revocations(URI system, List<WantedObject> wanted, ConfigNode configuration)
+            throws BackendException {
+        List<Inspector.Difference> revoked = new ArrayList<>();
+        for (List<WantedObject> active : Database.portions(wanted.stream()
+                .filter(object -> Open5gsClient.isSubscriber(object)
+                        && !Subscriber.of(object.body()).isSuspended())
+                .toList())) {
+            Map<String, SubscriberDocument> found = connections
+                    .database(system)
+                    .read(active.stream().map(object -> object.key().name()).toList());
+            active.stream()
+                    .filter(object -> !Objects.requireNonNull(
+                                    found.get(object.key().name()))
+                            .isActive())
+                    .forEach(object -> revoked.add(new Inspector.Difference(
+                            object.origin().child("status"), new TextNode("suspended"), null)));
+        }
+        return revoked;
     }
 
     @Override

@@ -114,7 +114,7 @@ final class LiveSessions {
 
     private void tellChanged(Path node, String was, String is) {
         if (!was.equals(is) && told.add(node)) {
-            all.differs(node, "for attached devices: " + was, LASTS);
+            all.awaitsAttach(node, "for attached devices: " + was, LASTS);
         }
     }
 
@@ -125,11 +125,11 @@ final class LiveSessions {
                 .map(node -> node.list("sim-card", "sim-id"))
                 .orElse(List.of())) {
             if (imsis.remove(card.optionalText("imsi").orElse(""))) {
-                all.differs(card.path(), "the session that it has", LASTS);
+                all.awaitsAttach(card.path(), "the session that it has", LASTS);
             }
         }
         if (!imsis.isEmpty()) {
-            all.differs(site.child("sim-card"), "the sessions of SIM cards that were removed", LASTS);
+            all.awaitsAttach(site.child("sim-card"), "the sessions of SIM cards that were removed", LASTS);
         }
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.adapter.kit.BackendUnavailableException;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Remark;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
@@ -230,6 +231,22 @@ final class SdCoreClient implements SystemClient {
                     return object.with(body);
                 })
                 .toList();
+    }
+
+    @Override
+    public List<Inspector.Difference> revocations(URI system, List<WantedObject> wanted, ConfigNode configuration)
+            throws BackendException {
+        List<WantedObject> groups = wanted.stream()
+                .filter(object -> object.key().kind().equals(Kinds.DEVICE_GROUP))
+                .toList();
+        Set<String> missing = new HashSet<>();
+        groups.forEach(group -> missing.addAll(Bodies.imsis(group.body())));
+        if (!missing.isEmpty()) {
+            read(system, groups.stream().map(WantedObject::key).toList())
+                    .values()
+                    .forEach(held -> missing.removeAll(Bodies.imsis(held)));
+        }
+        return SimCards.suspending(missing, configuration);
     }
 
     @Override

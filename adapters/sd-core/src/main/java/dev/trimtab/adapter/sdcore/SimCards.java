@@ -3,6 +3,8 @@ package dev.trimtab.adapter.sdcore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.objects.ConfigNode;
 import dev.trimtab.adapter.kit.objects.ObjectKey;
 import dev.trimtab.adapter.kit.objects.UntranslatableException;
@@ -150,5 +152,15 @@ final class SimCards {
         }
         barred.removeAll(served);
         return barred;
+    }
+
+    /** The values that would suspend the served cards with these IMSIs. */
+    static List<Inspector.Difference> suspending(Set<String> imsis, ConfigNode configuration) {
+        return configuration.entries("onf-site:site", "site-id").stream()
+                .flatMap(site -> site.entries("sim-card", "sim-id").stream())
+                .filter(card -> imsis.contains(card.optionalText("imsi").orElse(""))
+                        && noService(card).isEmpty())
+                .map(card -> new Inspector.Difference(card.path().child("status"), new TextNode("suspended"), null))
+                .toList();
     }
 }

@@ -105,6 +105,16 @@ public final class People {
         return new Principal(account.name(), account.groups(), "none");
     }
 
+    /** A principal with its present groups; empty if its account is removed or disabled. One without an account keeps the groups that it had. */
+    public Optional<Principal> now(Principal then) {
+        return !then.hasAccount() || !accounts.exist()
+                ? Optional.of(then)
+                : accounts.find(then.subject())
+                        .filter(account -> !account.disabled())
+                        .map(account ->
+                                new Principal(account.name(), account.groups(), then.method()).as(then.source()));
+    }
+
     /** The enabled users in any of these groups. It checks no rights, so callers must not show their names. */
     public List<Principal> members(Set<String> groups) {
         return accounts.all().stream()

@@ -62,7 +62,9 @@ public record Platform(
                 base.library(),
                 base.logins(),
                 actions,
-                changeRequests::status);
+                changeRequests::status,
+                id -> changeRequests.withdrawAll(request -> request.id().equals(id)),
+                base.identities().people()::now);
         return new Platform(
                 base,
                 features,

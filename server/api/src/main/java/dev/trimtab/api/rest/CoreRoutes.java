@@ -293,6 +293,7 @@ final class CoreRoutes {
         routes.answer(WorkflowsApi.LIST_WORKFLOW_INSTANCES, instances::list);
         routes.answer(WorkflowsApi.GET_WORKFLOW_INSTANCE, instances::get);
         routes.answer(WorkflowsApi.RETRY_WORKFLOW_INSTANCE, instances::retry);
+        routes.answer(WorkflowsApi.RESUME_WORKFLOW_INSTANCE, instances::resume);
         routes.answer(WorkflowsApi.SKIP_WORKFLOW_STEP, instances::skip);
         routes.answer(WorkflowsApi.CANCEL_WORKFLOW_INSTANCE, instances::cancel);
         routes.answer(WorkflowsApi.DECIDE_WORKFLOW_APPROVAL, instances::decide);
@@ -329,6 +330,15 @@ final class CoreRoutes {
         routes.answer(ServerApi.LIST_CONTROLLERS, server::controllers);
         routes.answerJson(ServerApi.GET_CLUSTER, server::cluster);
         routes.answer(ServerApi.GET_VERSION, _ -> server.version());
+        var restore = new RestoreReportResource(
+                services.kernel(),
+                services.base().identities().people(),
+                services.workflows(),
+                services.base().backends(),
+                new DriftResource(services.backendService(), changes));
+        routes.answer(ServerApi.GET_RESTORE_REPORT, restore::get);
+        routes.answer(ServerApi.RESUME_AFTER_RESTORE, restore::resume);
+        routes.answer(ServerApi.ACKNOWLEDGE_RESTORE, restore::acknowledge);
         routes.handle(ServerApi.TAKE_BACKUP, new BackupResource(services.base().backups())::get);
     }
 }

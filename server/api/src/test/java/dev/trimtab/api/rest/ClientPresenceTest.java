@@ -37,12 +37,12 @@ class ClientPresenceTest {
     void keepTheCommitterBusy() throws InterruptedException {
         rest = new RestFixture(folder);
         long before = rest.store().lastIndex();
-watch = rest.store().watch(() -> {
-if (rest.store().lastIndex() > before) { // background work changes records at any time
-busy.countDown();
-awaitWithoutException(released);
-}
-});
+        watch = rest.store().watch(() -> {
+            if (rest.store().lastIndex() > before) { // background work changes records at any time
+                busy.countDown();
+                awaitWithoutException(released);
+            }
+        });
         first = threads.submit(() -> rest.put(THINGS + "/first", "{}"));
         busy.await();
     }
@@ -60,10 +60,12 @@ awaitWithoutException(released);
         try (Socket client = connect()) {
             send(client, "PUT", THINGS + "/second", "{}");
         }
-assertThat(rest.get("/api/v1/health").status()).as("a round trip behind the close").isEqualTo(200);
-release();
+        assertThat(rest.get("/api/v1/health").status())
+                .as("a round trip behind the close")
+                .isEqualTo(200);
+        release();
 
-assertThat(rest.put(THINGS + "/third", "{}").status()).isEqualTo(201);
+        assertThat(rest.put(THINGS + "/third", "{}").status()).isEqualTo(201);
         assertThat(rest.get(THINGS + "/second").status()).isEqualTo(404);
     }
 

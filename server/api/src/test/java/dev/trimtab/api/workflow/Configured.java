@@ -38,6 +38,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -102,7 +103,9 @@ final class Configured implements AutoCloseable {
                         library,
                         CredentialSource.NONE,
                         actions,
-                        id -> changeRequests.apply(id)),
+                        id -> changeRequests.apply(id),
+                        _ -> {},
+                        Optional::of),
                 models,
                 authorizer);
     }

@@ -28,7 +28,7 @@ public final class AllFeatures {
         return FeatureList.of(
                 folder,
                 folder,
-                new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}),
+                new UnrestoredTargets(ConfigStore.inMemory(), _ -> {}, _ -> {}),
                 _ -> {
                     throw new IllegalStateException("these tests have no adapters");
                 },

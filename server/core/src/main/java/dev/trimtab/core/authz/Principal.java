@@ -56,4 +56,9 @@ public record Principal(
     public boolean mayReferTo(TargetId target) {
         return referable == null || referable.contains(target);
     }
+
+    /** Whether it has signed in with an account of this server, and not through an identity provider or with a certificate. */
+    public boolean hasAccount() {
+        return Set.of("password", "token", "service-token").contains(method);
+    }
 }

@@ -33,6 +33,11 @@ public record Lineage(
         return comment.startsWith("rollback of transaction ") ? UNDO : NONE;
     }
 
+    /** Whether it is an import from a backend, or the undo of one. Earlier releases did not store the backend. */
+    public boolean isImportAt(String backend) {
+        return importedFrom != null && (importedFrom.isEmpty() || importedFrom.equals(backend));
+    }
+
     Lineage timed() {
         return new Lineage(isUndo, undone, importedFrom, true);
     }

@@ -60,7 +60,10 @@ final class Builders {
                 return reply(Reply.of(pending, new Attempt.Objected(objection.get())));
             }
             pending.parts().set(candidate.parts());
-            if (!pending.command().dryRun() && candidate.changesAnything()) {
+            if (!pending.command().dryRun()
+                    && (candidate.changesAnything()
+                            || decision.records().stream()
+                                    .anyMatch(one -> one.value().isPresent()))) {
                 pending.stopwatch().validated();
                 return Optional.of(Built.of(candidate, decision.records(), now));
             }

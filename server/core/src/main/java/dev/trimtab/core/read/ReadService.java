@@ -249,4 +249,11 @@ public final class ReadService {
     public ChangeFeed feed() {
         return targets.feed();
     }
+
+    /** The {@linkplain Selector#warnings warnings} of a selector, judged by the targets that a principal may read. */
+    public List<String> warnings(Principal principal, Selector selector) {
+        return selector.warnings(label -> targets.matching(label).stream()
+                .anyMatch(target ->
+                        authorizer.decide(principal, Action.READ, target).allowsAnything()));
+    }
 }

@@ -3,6 +3,7 @@ package dev.trimtab.core.target;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Chooses targets by their {@linkplain TargetLabels labels}, in the syntax of Kubernetes' label selectors (ADR 121). {@code *} is every
@@ -35,6 +36,19 @@ public final class Selector {
     /** {@code system} has no labels, and is never matched. */
     public boolean matches(Map<String, String> labels) {
         return !labels.isEmpty() && requirements.stream().allMatch(one -> one.isMetBy(labels));
+    }
+
+    /** A warning for each negated label that no target has: such a typo excludes nothing. */
+    public List<String> warnings(Predicate<Selector> matchesAny) {
+        return requirements.stream()
+                .filter(Requirement::isNegated)
+                .map(Requirement::label)
+                .distinct()
+                .filter(label ->
+                        !matchesAny.test(new Selector(label, List.of(new Requirement(label, Set.of(), false)))))
+                .map(label -> "no target has the label '" + label + "', so the selector '" + text
+                        + "' excludes nothing by it")
+                .toList();
     }
 
     @Override

@@ -52,7 +52,7 @@ record CommitRecord(
     private static final Codec<CommitRecord> CODEC = Codec.json(CommitRecord::encode, CommitRecord::decode);
 
     /** @param reason may name any target */
-    record FailedUndo(long transaction, String reason) {}
+    record FailedUndo(long transaction, String reason, PendingCommit.Cause cause) {}
 
     /** A commit with the version of its record. */
     record Stored(CommitRecord commit, Table.Row<CommitRecord> row) {
@@ -102,7 +102,7 @@ record CommitRecord(
         return failedUndos(store).rows().stream().map(Stored::new).toList();
     }
 
-    private static Table<CommitRecord> failedUndos(RecordStore store) {
+    static Table<CommitRecord> failedUndos(RecordStore store) {
         return new Table<>(store, "failed-undos/", CODEC);
     }
 
@@ -158,7 +158,10 @@ record CommitRecord(
         new TreeMap<>(unlocked)
                 .forEach((target, made) -> json.withObjectProperty("unlocked").put(target.value(), made));
         if (failed != null) {
-            json.putObject("failed").put("transaction", failed.transaction()).put("reason", failed.reason());
+            json.putObject("failed")
+                    .put("transaction", failed.transaction())
+                    .put("reason", failed.reason())
+                    .put("cause", failed.cause().name());
         }
         return json;
     }
@@ -193,6 +196,7 @@ record CommitRecord(
                         ? null
                         : new FailedUndo(
                                 failed.path("transaction").asLong(),
-                                failed.path("reason").asText()));
+                                failed.path("reason").asText(),
+                                PendingCommit.Cause.valueOf(failed.path("cause").asText("DEADLINE"))));
     }
 }

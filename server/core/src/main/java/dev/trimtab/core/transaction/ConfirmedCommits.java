@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -136,8 +137,58 @@ public final class ConfirmedCommits {
                         List.copyOf(commit.locked()),
                         false,
                         "",
-                        false))
+                        requireNonNull(commit.failed()).cause()))
                 .toList();
+    }
+
+    /** The oldest transaction that waits for its confirmation and locks one of some targets. */
+    public Optional<Long> firstLocking(Predicate<TargetId> among) {
+        return CommitRecord.all(store).stream()
+                .map(Stored::commit)
+                .filter(commit -> commit.locked().stream().anyMatch(among))
+                .flatMap(commit -> commit.transaction(store).stream())
+                .map(Transaction::index)
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Stops every timer and ends the locks, after a restore. Each change stays until somebody confirms or cancels it. */
+    public void pauseAll() {
+        for (Stored stored : CommitRecord.all(store)) {
+            long index = index(stored.commit().transaction(store));
+            store.change(
+                    index == 0
+                            ? stored.removal(store)
+                            : stored.failure(
+                                    store,
+                                    new CommitRecord.FailedUndo(
+                                            index,
+                                            "the restore has stopped its timer; confirm or cancel it",
+                                            PendingCommit.Cause.RESTORE)));
+        }
+    }
+
+    /** The deadline of the server's own commit with an id, if it has made this transaction and is undecided. */
+    public Optional<Instant> deadline(String id, long transaction) {
+        return own(id, transaction).map(stored -> stored.commit().deadline());
+    }
+
+    private Optional<Stored> own(String id, long transaction) {
+        return undecided()
+                .filter(stored ->
+                        stored.commit().id().equals(id) && index(stored.commit().transaction(store)) == transaction)
+                .findFirst();
+    }
+
+    /** Undoes such a commit at some targets, and confirms it at the others, in one step. After its deadline all of it is undone. Asks for no rights. */
+    public void settle(String id, long transaction, Predicate<TargetId> isUndone) {
+        own(id, transaction).ifPresent(stored -> {
+            boolean isLate = stored.commit().failed() == null && isOverdue(stored);
+            try {
+                undo(stored, Source.EXPIRY, TIMER, "was not confirmed by its rollout", isUndone.or(_ -> isLate));
+            } catch (RecordChangedException _) {
+                settle(id, transaction, isUndone);
+            }
+        });
     }
 
     /** A transaction has been rolled back. If its own undo had failed, that is settled. */
@@ -170,9 +221,11 @@ public final class ConfirmedCommits {
         Instant deadline = clock.instant().plus(wanted.within());
         decide(principal, Kind.EXTEND, wanted.id(), target, wanted.within(), stored -> {
             if (stored.commit().failed() != null) {
-                throw new Failure.FailedPrecondition(
-                                "commit '" + wanted.id()
-                                        + "' could not be undone at its deadline, and locks nothing any more; confirm or cancel it")
+                throw new Failure.FailedPrecondition("commit '" + wanted.id()
+                                + (stored.commit().failed().cause() == PendingCommit.Cause.DEADLINE
+                                        ? "' could not be undone at its deadline"
+                                        : "' has no timer")
+                                + ", and locks nothing any more; confirm or cancel it")
                         .asException();
             }
             Instant latest = stored.commit().begun().plus(Confirmation.WITHIN_MAX);
@@ -339,10 +392,12 @@ public final class ConfirmedCommits {
         Retry retry = retries.get(stored.row().version());
         String problem = retry == null ? "" : problem(principal, retry.reason());
         if (failed != null) {
-            problem =
-                    authorizer.decide(principal, Action.ADMIN, TargetId.SYSTEM).isEverything()
-                            ? failed.reason()
-                            : HIDDEN_REASON;
+            problem = failed.cause() == PendingCommit.Cause.RESTORE
+                            || authorizer
+                                    .decide(principal, Action.ADMIN, TargetId.SYSTEM)
+                                    .isEverything()
+                    ? failed.reason()
+                    : HIDDEN_REASON;
         }
         return new PendingCommit(
                 commit.id(),
@@ -352,7 +407,7 @@ public final class ConfirmedCommits {
                 visible,
                 mayDecide(principal, commit, transaction),
                 problem,
-                failed == null);
+                failed == null ? null : failed.cause());
     }
 
     /** The reason may name any target. */
@@ -365,6 +420,7 @@ public final class ConfirmedCommits {
     }
 
     private void undoOverdue() {
+        transactions.rollbacks().refusals().retry();
         List<Stored> all = CommitRecord.all(store);
         retries.keySet().retainAll(all.stream().map(one -> one.row().version()).toList());
         for (Stored stored : all) {
@@ -407,7 +463,7 @@ public final class ConfirmedCommits {
                 .anyMatch(target -> CommitRecord.of(target, store).isPresent());
     }
 
-    private static boolean isTransient(Failure failure) {
+    static boolean isTransient(Failure failure) {
         return failure instanceof Failure.Unavailable
                 || failure instanceof Failure.OutcomeUnknown
                 || failure instanceof Failure.Throttled
@@ -420,7 +476,9 @@ public final class ConfirmedCommits {
         String text = (failure instanceof Failure.Invalid invalid ? "target " + invalid.target() + ": " : "")
                 + failure.message();
         var undo = new CommitRecord.FailedUndo(
-                index(stored.commit().transaction(store)), Ascii.truncate(text, REASON_MAX, "..."));
+                index(stored.commit().transaction(store)),
+                Ascii.truncate(text, REASON_MAX, "..."),
+                PendingCommit.Cause.DEADLINE);
         if (store.change(stored.failure(store, undo))) {
             log.atError()
                     .addKeyValue("commit", stored.commit().id())
@@ -432,8 +490,16 @@ public final class ConfirmedCommits {
 
     /** Asks for no rights: the commit may have taken them away, which is one reason to undo it. */
     private CommitResult undo(Stored stored, Source source, Principal by, String why) {
+        return undo(stored, source, by, why, _ -> true);
+    }
+
+    private CommitResult undo(Stored stored, Source source, Principal by, String why, Predicate<TargetId> isUndone) {
         List<RecordChange> removal = stored.removal(store);
-        Transaction transaction = stored.commit().transaction(store).orElse(null);
+        Transaction transaction = stored.commit()
+                .transaction(store)
+                .map(whole -> whole.only(isUndone))
+                .filter(part -> !part.targets().isEmpty())
+                .orElse(null);
         if (transaction == null) {
             if (!store.change(removal)) {
                 throw new RecordChangedException(stored.row().record().key());

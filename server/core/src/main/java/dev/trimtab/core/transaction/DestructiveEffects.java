@@ -6,7 +6,9 @@ import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.command.TargetChange;
@@ -49,6 +51,25 @@ final class DestructiveEffects {
 
     @Nullable EffectSource source() {
         return source;
+    }
+
+    /** Warns of the targets whose backends are held. An import has nothing to send. */
+    CommitResult withHolds(Command command, CommitResult result) {
+        EffectSource backends = source;
+        List<String> held = result.targets().keySet().stream()
+                .filter(target -> backends != null
+                        && backends.isHeld(target)
+                        && command.lineageAt(target).importedFrom() == null)
+                .map(TargetId::value)
+                .sorted()
+                .toList();
+        return held.isEmpty()
+                ? result
+                : result.withNotices(result.notices()
+                        .withWarning("the backend of " + held.getFirst()
+                                + (held.size() > 1 ? " (and " + (held.size() - 1) + " more)" : "")
+                                + " is held, and gets nothing yet. A SIM card or an account that you suspend or remove still works there. See 'trimtab targets "
+                                + held.getFirst() + "'"));
     }
 
     boolean arePossible(Set<TargetId> changed) {
@@ -114,8 +135,7 @@ final class DestructiveEffects {
             if (system != null && !target.equals(TargetId.SYSTEM) && !isConfigured(target, system)) {
                 effects.addAll(removals.getOrDefault(target, List.of()));
             } else if (backends.mayHaveEffects(target) && part.migrated().isEmpty()) {
-                effects.addAll(backends.ofChange(
-                        part.before(), part.after(), command.isUndoAtBackends(), command.confirmation() != null));
+                effects.addAll(backends.ofChange(part.before(), part.after(), command.lineageAt(target)));
             }
         });
         return effects;
@@ -139,7 +159,7 @@ final class DestructiveEffects {
             if (after.isEmpty()) {
                 effects.addAll(backends.ofRemoval(before, false));
             } else if (after.get().model().equals(before.model())) {
-                effects.addAll(backends.ofChange(before, after.get(), false, false));
+                effects.addAll(backends.ofChange(before, after.get(), Lineage.NONE));
             }
         });
         return effects;

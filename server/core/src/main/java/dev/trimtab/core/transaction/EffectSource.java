@@ -1,6 +1,7 @@
 package dev.trimtab.core.transaction;
 
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.TargetId;
@@ -12,8 +13,7 @@ public interface EffectSource {
     boolean mayHaveEffects(TargetId target);
 
     /** The destructive effects of a change, whether or not the adapters have it already. */
-    List<DestructiveEffect> ofChange(
-            TargetSnapshot before, TargetSnapshot after, boolean isUndo, boolean isUnconfirmed);
+    List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage);
 
     /** The destructive effects of removing a target. Asked before it is removed. */
     List<DestructiveEffect> ofRemoval(TargetSnapshot present, boolean isUnconfirmed);
@@ -26,5 +26,10 @@ public interface EffectSource {
     /** The adapters' warnings of a change, and the values that it leaves without effect. */
     default Notices notices(TargetSnapshot before, TargetSnapshot after, boolean isUndo) {
         return Notices.NONE;
+    }
+
+    /** Whether a backend of the target gets no changes until somebody decides. Answers at once. */
+    default boolean isHeld(TargetId target) {
+        return false;
     }
 }

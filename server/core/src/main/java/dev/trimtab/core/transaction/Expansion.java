@@ -46,6 +46,14 @@ public final class Expansion {
         return selected.computeIfAbsent(selector, _ -> reads.select(principal, selector));
     }
 
+    /** Of the selectors so far. */
+    public List<String> warnings() {
+        return selected.keySet().stream()
+                .flatMap(one -> reads.warnings(principal, one).stream())
+                .sorted()
+                .toList();
+    }
+
     /** For an operation with a selector: a key such as {@code e*} looks like a pattern, and would create that entry on every target. */
     public static void refusePatterns(Path path) {
         for (PathElement element : path.elements()) {

@@ -85,7 +85,7 @@ public final class RevisionMarks implements AdmissionCheck {
                 .filter(stored -> removed.contains(stored.row().record().key()))
                 .forEach(stored -> unlocked.putAll(stored.commit().unlocked()));
         return new Verdict.Allow(write.parts().entrySet().stream()
-                .filter(part -> !targets.backends(part.getKey()).isEmpty())
+                .filter(part -> cancels || !targets.backends(part.getKey()).isEmpty())
                 .map(part -> {
                     long since = unlocked.getOrDefault(part.getKey(), 0L);
                     return add(
@@ -123,8 +123,12 @@ public final class RevisionMarks implements AdmissionCheck {
         boolean isPending = deadline(target, revision).isPresent()
                 || (failedUndos(target).anyMatch(failed -> isNewest(target, failed)) && isNewest(target, revision));
         List<Undo> undos = undos(target);
-        long next = jumps.revisions(target).next(revision.value());
-        return isPending || isForgotten(undos, revision) || undos.contains(new Undo(next, true, 0));
+        return isPending || isForgotten(undos, revision) || wasCancelled(target, revision);
+    }
+
+    /** Whether a revision was undone in place of its confirmation. */
+    public boolean wasCancelled(TargetId target, Revision revision) {
+        return undos(target).contains(new Undo(jumps.revisions(target).next(revision.value()), true, 0));
     }
 
     /** As {@link #isUnconfirmed}, and also if the revision has the change of such a commit that did not lock the target. */

@@ -4,7 +4,6 @@ import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision.Access;
 import dev.trimtab.core.authz.Principal;
-import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
@@ -33,6 +32,7 @@ public final class RollbackService {
     private final RightsCheck rights;
     private final CommandAudit audit;
     private final int attemptsMax;
+    private final RefusalUndos refusals;
 
     RollbackService(
             TransactionService transactions,
@@ -47,6 +47,7 @@ public final class RollbackService {
         this.rights = rights;
         this.audit = audit;
         this.attemptsMax = attemptsMax;
+        this.refusals = new RefusalUndos(transactions, store, rights.authorizer());
     }
 
     /**
@@ -150,22 +151,10 @@ public final class RollbackService {
 
     /** Undoes a transaction on all targets because the backend of one has refused it, and gives what to tell whoever made it. */
     public Failure.Refused undo(Principal principal, TargetResult refusal) {
-        // Without the target: the readers of every other target of the transaction see the comment, too.
-        String reason = "a backend refused transaction " + refusal.index();
-        try {
-            CommitResult undone = transactions
-                    .confirmedCommits()
-                    .undoRefused(principal, refusal.index())
-                    .orElseGet(() -> rollBack(
-                            RollbackCommand.automatic(Source.REFUSAL_UNDO, principal, refusal.index(), reason),
-                            () -> false));
-            return new Failure.Refused(refusal.target(), refusal.index(), refusal.message(), undone.index());
-        } catch (FailureException e) {
-            String why = refusal.message() + "; it could not be undone: "
-                    + new VisibleFailures(rights.authorizer())
-                            .of(principal, e.failure())
-                            .message();
-            return new Failure.Refused(refusal.target(), refusal.index(), why, 0);
-        }
+        return refusals.undo(principal, refusal);
+    }
+
+    RefusalUndos refusals() {
+        return refusals;
     }
 }

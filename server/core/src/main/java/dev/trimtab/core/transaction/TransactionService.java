@@ -266,7 +266,7 @@ public final class TransactionService implements AutoCloseable {
             answered(stopwatch, result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
             QuotedKeys.warn(command);
-            return withVisibleEffects(command, result);
+            return withVisibleEffects(command, effects.withHolds(command, result));
         } catch (FailureException refusal) {
             answered(stopwatch, 0, refusal.failure());
             audit.failed(command, action, refusal.failure(), rights.isHidden(command));

@@ -11,7 +11,11 @@ import java.util.stream.IntStream;
  * @param status {@code refused}, {@code not-sent}, {@code differs} or {@code not-needed}
  * @param enforced what the system has instead; empty unless it differs
  */
-public record Remark(Path path, String status, String reason, String enforced) {
+public record Remark(Path path, String status, String reason, String enforced, boolean awaitsAttach) {
+    public Remark(Path path, String status, String reason, String enforced) {
+        this(path, status, reason, enforced, false);
+    }
+
     /** Whether it is about {@code node}, about something above it, or about something below it. */
     public boolean concerns(Path node) {
         return overlap(path, node);

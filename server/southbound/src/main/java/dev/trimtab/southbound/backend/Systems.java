@@ -17,4 +17,10 @@ public interface Systems {
 
     /** Makes the next Set correct the drift. */
     void prepareCorrection() throws BackendRefusedException, BackendUnavailableException;
+
+    /** The access that they have taken away and a configuration gives, as the values that would take it away there. */
+    default List<Inspection.Difference> revocations(String configuration)
+            throws BackendRefusedException, BackendUnavailableException {
+        return List.of();
+    }
 }

@@ -26,8 +26,10 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.ReportedDrift;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.Goal;
+import dev.trimtab.southbound.plan.Route;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
@@ -72,6 +74,7 @@ public final class DriftWatch implements Controller {
     private final Duration interval;
     private final Drivers drivers;
     private volatile Checked last;
+    private volatile Optional<List<Revocation>> revoked = Optional.empty();
 
     /** The drift that the policy has seen last. */
     private @Nullable Drift settled;
@@ -355,24 +358,59 @@ public final class DriftWatch implements Controller {
 
     /** Whatever the drift policy, nothing is corrected or adopted. */
     private Duration compareHeld() {
+        try {
+            return compareWhole();
+        } finally {
+            revoked = hold.isAfterRestore()
+                    ? drivers.revocations(context.targets().require(target).snapshot())
+                    : Optional.of(List.of());
+        }
+    }
+
+    /** The result of the last comparison. */
+    public Checked last() {
+        return last;
+    }
+
+    /** What a correction would give access again, by the last comparison; empty if that is unknown. */
+    public Optional<List<Revocation>> revocations() {
+        return revoked;
+    }
+
+    private Duration compareWhole() {
         if (backend.session() == 0 || !hold.isComparable()) {
             return skip(hold.isComparable() ? "there is no connection" : "the target is not restored", interval);
         }
         TargetSnapshot now = context.targets().require(target).snapshot();
-        TargetSnapshot given = context.sent()
+        TargetSnapshot confirmed = context.sent()
                 .confirmed()
                 .filter(one -> one.model().equals(now.model()))
                 .orElse(now);
+        // A change that waited at the time of the backup may have been undone since.
+        List<Edit> unsent = context.log().between(Optional.of(confirmed.revision()), now, Map.of()).stream()
+                .filter(change -> hold.isRestored(change.transaction()))
+                .flatMap(change -> change.edits().stream())
+                .toList();
+        TargetSnapshot given = unsent.isEmpty() ? confirmed : now;
         Duration pause = switch (Observed.of(() -> drivers.get().observe(given, true))) {
             case Observed.Compared compared -> {
                 // A node that has been changed since the restore is settled, and so is one that has our newest value.
                 Predicate<Edit> counts = edit -> Drift.isAsGiven(edit, now)
                         || !(hold.isNewer(now)
                                 || Drift.configured(edit, now).equals(Optional.ofNullable(edit.before())));
-                hold.judge(
-                        compared,
-                        show(compared, context.report().doubts(), counts).count(),
-                        backlog::correct);
+                int differences =
+                        show(compared, context.report().doubts(), counts).count();
+                List<Path> deletions = unsent.isEmpty()
+                        ? List.of()
+                        : Route.between(List.of(confirmed), now).removed();
+                if (differences == 0 && !deletions.isEmpty()) {
+                    hold.keep(
+                            "it had not confirmed the deletion of " + deletions.size()
+                                    + " nodes at the time of the backup",
+                            false);
+                } else {
+                    hold.judge(compared, differences, backlog::correct);
+                }
                 yield interval;
             }
             case Observed.Unknown(Cause cause, String reason) -> {

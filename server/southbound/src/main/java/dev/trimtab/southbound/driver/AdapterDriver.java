@@ -1,8 +1,10 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
@@ -22,6 +24,7 @@ import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.DiscoveryFilter;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.ReportedDrift;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.ChangePlanner;
 import dev.trimtab.southbound.plan.Goal;
@@ -149,6 +152,24 @@ final class AdapterDriver implements Driver, AutoCloseable {
                                         List.of(),
                                         false,
                                         gate.undoImports(List.of(LoggedChange.uncommitted(change))))));
+    }
+
+    boolean onlyReleases(Lineage change) {
+        return gate.onlyReleases(change);
+    }
+
+    @Override
+    public List<Revocation> revocations(TargetSnapshot configuration)
+            throws BackendRefusedException, BackendUnavailableException {
+        Systems systems = backend.systems().orElse(null);
+        return systems == null
+                ? List.of()
+                : systems.revocations(JsonWriter.text(configuration.model().root(), configuration.root())).stream()
+                        .map(one -> new Revocation(
+                                PathResolver.resolve(configuration.model(), one.path())
+                                        .path(),
+                                one.found()))
+                        .toList();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.RevisionMarks;
@@ -59,12 +60,16 @@ final class ConfirmationGate {
                 undoImports(changes));
     }
 
-    /** The policy {@code adopt} would take in again what such an undo leaves. */
     boolean undoImports(List<LoggedChange> changes) {
-        return !changes.isEmpty()
+        return !changes.isEmpty() && changes.stream().allMatch(one -> onlyReleases(one.lineage()));
+    }
+
+    /** The policy {@code adopt} would take in again what the undo of an import leaves. Any thread may ask. */
+    boolean onlyReleases(Lineage change) {
+        return change.isUndo()
+                && change.isImportAt(context.id().name())
                 && backend.inspection().isPresent()
-                && context.connection().drift().policy() != ConnectionSettings.Drift.Policy.ADOPT
-                && changes.stream().allMatch(one -> one.lineage().isUndo() && one.isImportAt(context.id()));
+                && context.connection().drift().policy() != ConnectionSettings.Drift.Policy.ADOPT;
     }
 
     /** The deletes that no undo on the way has to do with. */

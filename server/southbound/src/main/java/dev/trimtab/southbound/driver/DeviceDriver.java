@@ -18,10 +18,12 @@ import dev.trimtab.southbound.backend.LeftBehind;
 import dev.trimtab.southbound.backend.RollbackTimer;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.DeviceAccounts;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.OptionalReads;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.plan.DevicePlanner;
 import dev.trimtab.southbound.plan.Goal;
@@ -98,6 +100,12 @@ final class DeviceDriver implements Driver {
     public List<BackendPreview> preview(TargetChange change, TargetSnapshot present)
             throws BackendRefusedException, BackendUnavailableException {
         return new DevicePreview(context, backend, change, present).all();
+    }
+
+    @Override
+    public List<Revocation> revocations(TargetSnapshot configuration)
+            throws BackendRefusedException, BackendUnavailableException {
+        return DeviceAccounts.missing(configuration, new DeviceReads(backend));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.Observed;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Goal;
 import dev.trimtab.southbound.plan.Plan;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivery to one backend: {@link #observe}, {@link #plan} and {@link #apply}. The first three methods write nothing, and any thread may
+ * Delivery to one backend: {@link #observe}, {@link #plan} and {@link #apply}. The first four methods write nothing, and any thread may
  * call them. The others belong to the reconciler. Source: ADR 130.
  */
 public interface Driver {
@@ -30,6 +31,10 @@ public interface Driver {
     DeviceConfiguration discover(TargetSnapshot present) throws BackendRefusedException, BackendUnavailableException;
 
     List<BackendPreview> preview(TargetChange change, TargetSnapshot present)
+            throws BackendRefusedException, BackendUnavailableException;
+
+    /** The access that the backend has taken away, and that a configuration would give back. */
+    List<Revocation> revocations(TargetSnapshot configuration)
             throws BackendRefusedException, BackendUnavailableException;
 
     /** Whether another address may mean other systems. */

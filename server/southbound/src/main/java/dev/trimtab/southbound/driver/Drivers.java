@@ -1,12 +1,22 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.core.command.Lineage;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.Match;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.hold.Hold;
+import dev.trimtab.southbound.observe.DeviceAccounts;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.state.Observation;
 import dev.trimtab.southbound.state.SystemsBehind;
+import java.util.List;
+import java.util.Optional;
 
 /** Finds out whether a backend is a device or an adapter. No other step of delivery asks. Thread-safe. */
 public final class Drivers implements AutoCloseable {
@@ -14,6 +24,7 @@ public final class Drivers implements AutoCloseable {
     private final Backend backend;
     private final DeviceDriver device;
     private final AdapterDriver adapter;
+    private final Releases releases;
 
     /** The last session in which the backend has named its modules. */
     private volatile Identity identity = new Identity(-1, false);
@@ -25,6 +36,7 @@ public final class Drivers implements AutoCloseable {
 
     public Drivers(Parts parts, SetAside setAside, Releases releases, Hold hold) {
         this.context = parts.context();
+        this.releases = releases;
         this.backend = parts.backend();
         this.device = new DeviceDriver(parts, setAside, hold);
         this.adapter = new AdapterDriver(parts, releases);
@@ -47,6 +59,52 @@ public final class Drivers implements AutoCloseable {
                         || features.wantsEachTransaction()
                 ? adapter
                 : device;
+    }
+
+    /** Whether a change is the undo of an adapter's import, which writes nothing. Does not block. */
+    public boolean onlyReleases(Lineage change) {
+        return adapter.onlyReleases(change);
+    }
+
+    /** The access that a configuration would give back; empty if that cannot be read. What the backend never got is not revoked. */
+    public Optional<List<Revocation>> revocations(TargetSnapshot configuration) {
+        if (backend.session() == 0
+                && context.connection().adapter() == null
+                && !releases.isEnrolled(context.id().target())
+                && DeviceAccounts.of(configuration).isEmpty()) {
+            return Optional.of(List.of());
+        }
+        TargetSnapshot given = context.sent()
+                .confirmed()
+                .filter(one -> one.model().equals(configuration.model()))
+                .orElse(configuration);
+        try {
+            return Optional.of(get().revocations(configuration).stream()
+                    .filter(one -> !Nodes.at(given, one.entry()).isEmpty())
+                    .toList());
+        } catch (BackendRefusedException | BackendUnavailableException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether the backend answers a small read now. A refusal is an answer. */
+    public boolean answers(TargetSnapshot configuration) {
+        Instance node = Instance.root(configuration.model());
+        for (List<Match> below = Nodes.below(configuration, node);
+                !below.isEmpty();
+                below = Nodes.isValue(node.schema()) ? List.of() : Nodes.below(configuration, node)) {
+            node = below.getFirst().instance();
+        }
+        try {
+            if (get() instanceof DeviceDriver) {
+                var _ = backend.read(node.path());
+            }
+            return true;
+        } catch (BackendRefusedException _) {
+            return true;
+        } catch (BackendUnavailableException _) {
+            return false;
+        }
     }
 
     @Override

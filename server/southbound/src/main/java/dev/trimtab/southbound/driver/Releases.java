@@ -5,6 +5,7 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.runtime.controller.Supervisor;
@@ -184,6 +185,15 @@ public final class Releases implements AutoCloseable {
         });
     }
 
+    boolean isEnrolled(TargetId target) {
+        return !adapters.rows(AdapterRecord.prefix(target)).isEmpty();
+    }
+
+    /** Whether the objects of a removed target are still to be deleted. */
+    public boolean hasDeletions() {
+        return adapters.rows().stream().anyMatch(row -> row.value().connection().deletesOnRemoval());
+    }
+
     private void release(AdapterRecord removed) throws InterruptedException {
         var news = new Semaphore(0);
         try (Backend adapter = connector.connect(removed.target(), removed.connection(), news::release)) {
@@ -201,7 +211,9 @@ public final class Releases implements AutoCloseable {
     }
 
     private boolean awaitsConfirmation(AdapterRecord removed) {
-        return removed.connection().deletesOnRemoval() && new RevisionMarks(store, targets).isPending(removed.target());
+        return removed.connection().deletesOnRemoval()
+                && (new RevisionMarks(store, targets).isPending(removed.target())
+                        || LastRestore.pauses(store, LastRestore.Work.REMOVALS));
     }
 
     /** A target that is back, for example because its removal was not confirmed, keeps its objects. */

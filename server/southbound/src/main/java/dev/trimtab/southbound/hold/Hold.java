@@ -4,6 +4,7 @@ import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
@@ -63,7 +64,9 @@ public final class Hold {
         this.target = backend.target();
         this.location = connection.location();
         this.report = report;
-        this.restoredAt = store.jumps().newest();
+        this.restoredAt = Math.max(
+                store.jumps().newest(),
+                LastRestore.of(store).map(LastRestore::firstTransaction).orElse(0L));
     }
 
     /**
@@ -92,6 +95,15 @@ public final class Hold {
 
     public boolean isOn() {
         return reason != null;
+    }
+
+    public boolean isAfterRestore() {
+        return reason == Reason.RESTORE;
+    }
+
+    /** Whether a transaction came back with the restore that holds the backend. */
+    public boolean isRestored(long transaction) {
+        return isAfterRestore() && transaction < restoredAt;
     }
 
     /** A target that is not restored is empty by accident, so no comparison says anything. */

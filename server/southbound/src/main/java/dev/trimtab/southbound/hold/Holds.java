@@ -71,6 +71,12 @@ public final class Holds implements UsedValues {
         return new Hold(store, table, backend, connection, report);
     }
 
+    public boolean has(BackendId backend) {
+        return table.get(id(backend))
+                .filter(entry -> entry.state() != State.RELEASED)
+                .isPresent();
+    }
+
     static String id(BackendId backend) {
         return backend.target() + "#" + backend.name();
     }

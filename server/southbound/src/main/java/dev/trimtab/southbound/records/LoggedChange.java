@@ -23,10 +23,8 @@ public record LoggedChange(long transaction, TargetChange change) {
         return change.lineage();
     }
 
-    /** Whether it is an import from a backend, or the undo of one. Earlier releases did not store the backend. */
     public boolean isImportAt(BackendId backend) {
-        String source = lineage().importedFrom();
-        return source != null && (source.isEmpty() || source.equals(backend.name()));
+        return lineage().isImportAt(backend.name());
     }
 
     /** Its edits without annotations, which no backend gets. A migration has none. */

@@ -111,7 +111,8 @@ public final class Accounting {
                 Path.parse(member(json, "path")),
                 STATUSES.contains(status) ? status : "not-sent",
                 member(json, "reason"),
-                member(json, "enforced")));
+                member(json, "enforced"),
+                json.path("awaits-attach").asBoolean()));
     }
 
     private static String member(JsonNode entry, String name) {

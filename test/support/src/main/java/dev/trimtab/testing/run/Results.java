@@ -1,10 +1,9 @@
 package dev.trimtab.testing.run;
 
-import java.util.Arrays;
-
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,7 +57,11 @@ final class Results implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         switch (result.getStatus()) {
-            case FAILED -> writeOutcome("failed", test, result.getThrowable().map(Results::cause).orElse(""));
+            case FAILED ->
+                writeOutcome(
+                        "failed",
+                        test,
+                        result.getThrowable().map(Results::cause).orElse(""));
             case ABORTED ->
                 skip(test, result.getThrowable().map(Throwable::getMessage).orElse(""));
             case SUCCESSFUL -> {
@@ -80,10 +83,17 @@ final class Results implements TestExecutionListener {
     }
 
     private static String cause(Throwable failure) {
-return "%.300s%s".formatted(failure, Arrays.stream(failure.getStackTrace()).filter(frame -> frame.getClassName().startsWith("dev.trimtab")).limit(3).map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber()).collect(Collectors.joining()));
-}
+        return "%.300s%s"
+                .formatted(
+                        failure,
+                        Arrays.stream(failure.getStackTrace())
+                                .filter(frame -> frame.getClassName().startsWith("dev.trimtab"))
+                                .limit(3)
+                                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                                .collect(Collectors.joining()));
+    }
 
-private void skip(TestIdentifier test, String reason) {
+    private void skip(TestIdentifier test, String reason) {
         if (test.isTest() || test.getSource().orElse(null) instanceof MethodSource) {
             writeOutcome("skipped", test, reason);
         } else {

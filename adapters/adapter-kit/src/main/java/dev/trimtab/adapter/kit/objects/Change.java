@@ -121,14 +121,14 @@ final class Change {
         return part(wanted, ledger, system, Set.of(Wanted.UNKNOWN));
     }
 
-    /** After a refusal, sends the suspensions that the systems lack. Returns whether one did. */
+    /** After a refusal, sends the suspensions that the systems lack. Returns whether some were sent, and every system has answered. */
     boolean suspend(ConfigNode configuration) {
         boolean isSent = false;
         for (URI system : ledger.presentSystems()) {
             isSent |= !(failures.get(system) instanceof BackendUnavailableException)
                     && systems.apply(system).system().suspend(target, configuration);
         }
-        return isSent;
+        return isSent && failures.values().stream().noneMatch(BackendUnavailableException.class::isInstance);
     }
 
     /** The systems that did not accept their part. */

@@ -133,6 +133,11 @@ public final class Combination {
         remarks.add(new Remark(node, Remark.Status.DIFFERS, reason, enforced));
     }
 
+    /** As {@link #differs}, for what takes effect when a device attaches again. */
+    public void awaitsAttach(Path node, String enforced, String reason) {
+        remarks.add(new Remark(node, Remark.Status.DIFFERS, reason, enforced, true));
+    }
+
     /** As {@link Wanted#refuse(URI, UntranslatableException)}. */
     public void refuse(URI system, UntranslatableException reason) {
         SystemContent content = all.getOrDefault(system, SystemContent.NOTHING);

@@ -5,6 +5,7 @@ import dev.trimtab.adapter.kit.Inspector;
 import dev.trimtab.adapter.kit.Storage;
 import dev.trimtab.model.TargetId;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -77,6 +78,13 @@ final class DriftPolicy {
         if (difference != null && corrected.getOrDefault(target, Set.of()).size() < CORRECTIONS_MAX) {
             corrected.computeIfAbsent(target, _ -> new LinkedHashSet<>()).add(difference);
         }
+    }
+
+    synchronized void forget(Collection<ObjectKey> released) {
+        released.forEach(key -> {
+            requested.remove(key);
+            found.remove(key);
+        });
     }
 
     synchronized List<Inspector.Difference> takeCorrections(TargetId target) {

@@ -426,7 +426,10 @@ public final class ObjectsBackend implements Backend {
                 concerned.add(address);
             }
         });
-        concerned.forEach(address -> watched(address).system().release(target));
+        concerned.forEach(address -> {
+            drift.forget(ledgers.of(target).present(address));
+            watched(address).system().release(target);
+        });
         translators.remove(target);
         effectTranslators.remove(target);
         configurations.remove(target);

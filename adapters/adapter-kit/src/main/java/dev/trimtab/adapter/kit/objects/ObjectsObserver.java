@@ -69,6 +69,22 @@ record ObjectsObserver(
     }
 
     @Override
+    public List<Inspector.Difference> revocations(TargetId target, Configuration configuration)
+            throws BackendException {
+        if (client.unverifiable().isPresent()) {
+            return List.of();
+        }
+        List<Inspector.Difference> revoked = new ArrayList<>();
+        for (var system :
+                translators.apply(target).preview(configuration.json()).entrySet()) {
+            hosts.require(target, system.getKey());
+            revoked.addAll(client.forTarget(target)
+                    .revocations(system.getKey(), system.getValue().objects(), ConfigNode.root(configuration.json())));
+        }
+        return revoked;
+    }
+
+    @Override
     public List<Inspector.Difference> takeCorrections(TargetId target) {
         return policy.takeCorrections(target);
     }

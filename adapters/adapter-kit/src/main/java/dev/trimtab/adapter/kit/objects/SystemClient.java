@@ -128,6 +128,12 @@ public interface SystemClient extends AutoCloseable {
         return accepted;
     }
 
+    /** As {@link dev.trimtab.adapter.kit.Observer#revocations}, for one system and the objects that the configuration asks of it. Only reads. */
+    default List<Inspector.Difference> revocations(URI system, List<WantedObject> wanted, ConfigNode configuration)
+            throws BackendException {
+        return List.of();
+    }
+
     /** Whether a member at the top of a body may have secrets. Drift, previews and the audit log then name it without its value. */
     default boolean hasSecrets(ObjectKind kind, String member) {
         return true;

@@ -2,6 +2,7 @@ package dev.trimtab.api.rest.target;
 
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
+import dev.trimtab.api.rest.http.Json;
 import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.api.rest.transaction.Changes;
 import dev.trimtab.api.rest.transaction.TransactionJson;
@@ -23,13 +24,31 @@ public record DriftResource(BackendService backends, Changes changes) {
     }
 
     DriftDto compare(Principal principal, TargetId target) {
-        List<BackendService.VisibleDrift> all = backends.drift(principal, target);
+        return dto(principal, target, backends.drift(principal, target));
+    }
+
+    /** The last comparison. */
+    public DriftDto last(Principal principal, TargetId target) {
+        return dto(principal, target, backends.lastDrift(principal, target));
+    }
+
+    static BackendService.Access access(Call<?> call) {
+        return switch (call.query().text("access", "")) {
+            case "" -> BackendService.Access.UNDECIDED;
+            case "restore" -> BackendService.Access.RESTORE;
+            case "withhold" -> BackendService.Access.WITHHOLD;
+            default -> throw Json.malformed("'access' is restore or withhold");
+        };
+    }
+
+    private DriftDto dto(Principal principal, TargetId target, List<BackendService.VisibleDrift> all) {
         List<Edit> edits = all.stream().flatMap(one -> one.edits().stream()).toList();
         boolean isKnown = !edits.isEmpty()
                 || (!all.isEmpty() && all.stream().allMatch(one -> one.checked().isPresent()));
         boolean needsNames =
                 all.size() > 1 || all.stream().anyMatch(one -> !one.reason().isEmpty());
         DriftDto drift = new DriftDto(isKnown, TransactionJson.edits(edits))
+                .withRevoked(Dtos.nullIfEmpty(Dtos.each(backends.revoked(principal, target), Path::toString)))
                 .withBackends(needsNames ? all.stream().map(DriftResource::dto).toList() : null);
         return !isKnown
                 ? drift
@@ -54,7 +73,7 @@ public record DriftResource(BackendService backends, Changes changes) {
     }
 
     public CorrectionDto correct(Call<?> call) {
-        backends.correct(call.principal(), call.target(), call.query().truth("free-values", false));
+        backends.correct(call.principal(), call.target(), call.query().truth("free-values", false), access(call));
         return new CorrectionDto(call.target().value());
     }
 

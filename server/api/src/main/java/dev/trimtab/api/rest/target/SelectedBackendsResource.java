@@ -49,8 +49,9 @@ public record SelectedBackendsResource(
     public BackendOutcomesDto correct(Call<?> call) {
         Principal principal = call.principal();
         boolean freesValues = call.query().truth("free-values", false);
+        BackendService.Access access = DriftResource.access(call);
         return page(call, true, COMPARED_AT_ONCE, target -> {
-            backends.correct(principal, target, freesValues);
+            backends.correct(principal, target, freesValues, access);
             return new BackendOutcomeDto(target.value(), "correcting");
         });
     }

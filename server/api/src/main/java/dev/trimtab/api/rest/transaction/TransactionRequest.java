@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param mistakes what is wrong with the others, by their numbers
  * @param expected revisions that targets must be at
  * @param isExpanded whether an operation has a selector, or a wildcard that was resolved
- * @param warnings of targets in which a wildcard matches nothing
+ * @param warnings of labels that no target has, and of targets in which a wildcard matches nothing
  */
 public record TransactionRequest(
         NavigableMap<Integer, List<Operation>> operations,
@@ -88,6 +88,7 @@ public record TransactionRequest(
                 isExpanded = true;
             }
         }
+        warnings.addAll(0, expansion.warnings());
         var request = new TransactionRequest(
                 operations, mistakes, revisions(body.path("revisions")), comment(body), isExpanded, warnings);
         if (body.has("matched")

@@ -37,6 +37,10 @@ public record WorkflowInstanceResource(Workflows workflows) {
         return whole(workflows.steering().retry(call.principal(), call.param("id")));
     }
 
+    public WorkflowInstanceDto resume(Call<?> call) {
+        return whole(workflows.steering().resume(call.principal(), call.param("id")));
+    }
+
     public WorkflowInstanceDto skip(Call<ReasonDto> call) {
         return whole(workflows
                 .steering()

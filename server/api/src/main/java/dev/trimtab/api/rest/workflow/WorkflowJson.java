@@ -92,9 +92,15 @@ public final class WorkflowJson {
         if (pending == null || instance.state().status() != State.Status.RUNNING) {
             return null;
         }
-        String reason = instance.pause() == null ? reason(pending.effect()) : "somebody to resume it";
+        String reason = instance.pause() == null
+                ? reason(pending.effect())
+                : "somebody to resume it"
+                        + (instance.pause().isByServer()
+                                ? ": " + instance.pause().reason()
+                                : "");
         WorkflowWaitingDto waiting = new WorkflowWaitingDto(reason, pending.since())
-                .withUntil(pending.effect().until());
+                .withUntil(pending.effect().until())
+                .withPaused(instance.pause() == null ? null : true);
         return pending.effect() instanceof Effect.Approval approval
                 ? waiting.withGroup(approval.group())
                         .withQuestion(approval.question())

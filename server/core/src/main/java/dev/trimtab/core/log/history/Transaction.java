@@ -1,5 +1,6 @@
 package dev.trimtab.core.log.history;
 
+import com.google.common.collect.Maps;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.model.Revision;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A committed transaction, as the history shows it.
@@ -34,6 +36,11 @@ public record Transaction(
     /** The same, once its place is known. */
     public Transaction at(long place) {
         return new Transaction(place, time, principal, comment, idempotencyKey, targets);
+    }
+
+    /** Its changes of some targets. */
+    public Transaction only(Predicate<TargetId> isKept) {
+        return new Transaction(index, time, principal, comment, idempotencyKey, Maps.filterKeys(targets, isKept::test));
     }
 
     /** The same, saying where something was changed and not what. */

@@ -50,6 +50,6 @@ public interface UnfinishedWork {
         List<Operation> operations(Function<Path, Optional<String>> restored);
 
         /** Goes on with it, and says in a sentence how that went. */
-        String resume(Principal principal);
+        String resume(Principal principal, boolean isPaused);
     }
 }

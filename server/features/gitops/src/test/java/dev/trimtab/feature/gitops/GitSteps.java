@@ -122,7 +122,7 @@ public final class GitSteps implements Steps {
             GitOps gitOps = gitOps(world.leader());
             gitOps.sync(World.ANN, "main", false);
             // A target that has missed a commit is held back when its repository is no longer followed.
-            world.targets().forEach(target -> World.attempt(() -> gitOps.release(World.ANN, target)));
+            world.targets().forEach(target -> World.attempt(() -> gitOps.release(World.ANN, target, true)));
         }
     }
 
@@ -147,12 +147,18 @@ public final class GitSteps implements Steps {
     private void recover() {
         world.settle();
         if (!isInUse()
+                || world.platform()
+                        .kernel()
+                        .transactions()
+                        .confirmedCommits()
+                        .firstLocking(_ -> true)
+                        .isPresent()
                 || gitOps(world.leader()).sync(World.ANN, "main", false).state().has("last-error")) {
             return;
         }
         List<Sealed.Key> keys = SealingKeys.parse(gitOps(world.leader()).sealingKeys(World.ANN));
-        var request =
-                new Recovery.Request(new GitSettings(bare.toString(), "main", "", ""), keys, Set.of(), Set.of(), false);
+        var request = new Recovery.Request(
+                new GitSettings(bare.toString(), "main", "", ""), keys, Set.of(), Set.of(), false, false, "");
         try (Leader second = world.newServer()) {
             try {
                 gitOps(second).recover(World.ANN, () -> request);

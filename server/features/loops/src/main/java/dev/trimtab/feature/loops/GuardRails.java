@@ -11,6 +11,8 @@ import dev.trimtab.core.command.RecordChangedException;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.RecordStore;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
@@ -38,13 +40,16 @@ final class GuardRails implements AdmissionCheck {
     private final Targets targets;
     private final ApprovalGate gate;
     private final Refusals refusals;
+    private final RecordStore store;
 
     GuardRails(
             SystemSection<SortedMap<String, Loop>> section,
             MarkStore marks,
             Targets targets,
             ApprovalGate gate,
-            Refusals refusals) {
+            Refusals refusals,
+            RecordStore store) {
+        this.store = store;
         this.section = section;
         this.marks = marks;
         this.targets = targets;
@@ -79,7 +84,13 @@ final class GuardRails implements AdmissionCheck {
         requireShortLock(loop, control.duration());
     }
 
-    private static void requireNotPaused(Loop loop) {
+    private void requireNotPaused(Loop loop) {
+        if (LastRestore.pauses(store, LastRestore.Work.LOOPS)) {
+            throw loop.refusal(
+                    "paused",
+                    "",
+                    "all loops are paused since the restore, until 'trimtab restore-report resume loops'");
+        }
         if (loop.mode() == Loop.Mode.PAUSED) {
             throw loop.refusal("paused", "", "it is paused");
         }

@@ -71,7 +71,7 @@ public final class Loops {
         return List.of(
                 new LoopSettings(section),
                 new BackOffs(section, marks),
-                new GuardRails(section, marks, targets, requests.gate(), refusals));
+                new GuardRails(section, marks, targets, requests.gate(), refusals, store));
     }
 
     /** Removes what is kept of loops that are gone. */

@@ -33,7 +33,7 @@ public record RocSynchronize(ReadService reads, Backends backends, BackendServic
         if (driven.isEmpty()) {
             throw new Failure.FailedPrecondition("none of your enterprises has a backend").asException();
         }
-        driven.forEach(target -> backendService.correct(principal, target, false));
+        driven.forEach(target -> backendService.correct(principal, target, false, BackendService.Access.UNDECIDED));
         String names = driven.stream().map(TargetId::value).collect(Collectors.joining(", "));
         return new AetherSynchronizationDto("synchronization has begun for " + names);
     }

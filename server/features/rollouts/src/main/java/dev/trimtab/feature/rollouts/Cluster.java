@@ -49,6 +49,7 @@ public record Cluster(
     Member asMemberOf(String version) {
         boolean isReady = health().equals("ready") && running().equals(wanted);
         boolean mayRunIt = health().equals("unknown") || running().equals(version);
-        return new Member(name, wanted.equals(version), mayRunIt, hold, health(), isReady, reason(), observed, this);
+        return new Member(
+                name, wanted.equals(version), mayRunIt, hold, health(), isReady, !isOnline, reason(), observed, this);
     }
 }

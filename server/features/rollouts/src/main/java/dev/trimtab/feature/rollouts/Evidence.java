@@ -6,9 +6,11 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.Outcomes;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.read.DataNode;
+import dev.trimtab.core.transaction.RevisionMarks;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.state.Cause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,9 @@ final class Evidence {
     private final Map<TargetId, Long> latest = new HashMap<>();
     private final Map<TargetId, TargetResult> answers = new HashMap<>();
 
+    /** The targets whose last transaction was undone in place of its confirmation, with the revision that it had made. */
+    private final Map<TargetId, Revision> cancelled = new HashMap<>();
+
     /** By transaction: the worst of the targets that only services have written in it. */
     private final Map<Long, Report> rendered = new HashMap<>();
 
@@ -33,7 +38,11 @@ final class Evidence {
      * @param health as that of a {@link Member}
      * @param isConfirmed whether the backend has taken the last transaction that concerns it
      */
-    record Report(String health, String reason, boolean isConfirmed) {
+    record Report(String health, String reason, boolean isConfirmed, boolean isOffline) {
+        Report(String health, String reason, boolean isConfirmed) {
+            this(health, reason, isConfirmed, false);
+        }
+
         Report orWorse(Report other) {
             return BEST_FIRST.indexOf(other.health) > BEST_FIRST.indexOf(health) ? other : this;
         }
@@ -56,7 +65,11 @@ final class Evidence {
                 .entries("target", "name");
         var outcomes = new Outcomes(kernel.store(), targets::backends);
         transactions.forEach((index, revisions) -> revisions.keySet().forEach(target -> latest.put(target, index)));
+        var marks = new RevisionMarks(kernel.store(), targets);
         transactions.forEach((index, revisions) -> {
+            cancelled.putAll(Maps.filterEntries(
+                    revisions,
+                    one -> index.equals(latest.get(one.getKey())) && marks.wasCancelled(one.getKey(), one.getValue())));
             outcomes.of(index, Maps.filterKeys(revisions, target -> index.equals(latest.get(target))))
                     .forEach(answer -> answers.put(answer.target(), answer));
             revisions.keySet().stream()
@@ -68,13 +81,18 @@ final class Evidence {
                             new Report(
                                     worst.health,
                                     "see the targets that services write in transaction " + index,
-                                    worst.isConfirmed)));
+                                    worst.isConfirmed,
+                                    worst.isOffline)));
         });
     }
 
     /** The last transaction that has changed a target; 0 for none. */
     long latest(TargetId target) {
         return latest.getOrDefault(target, 0L);
+    }
+
+    boolean wasCancelled(TargetId target) {
+        return cancelled.containsKey(target);
     }
 
     Report of(TargetId target) {
@@ -85,7 +103,8 @@ final class Evidence {
         if (targets.backends(target).isEmpty()) {
             return READY;
         }
-        TargetResult answer = answers.get(target);
+        Revision undone = cancelled.get(target);
+        TargetResult answer = undone == null ? answers.get(target) : null;
         DataNode state = entries.getOrDefault(target.value(), DataNode.MISSING).at("state");
         String sync = state.text("sync");
         if (answer != null && (answer.wasRefused() || answer.status() == TargetResult.Status.DIFFERS)) {
@@ -96,14 +115,24 @@ final class Evidence {
                     ? READY
                     : new Report("failed", (answer.wasRefused() ? "refused: " : "differs: ") + answer.message(), false);
         }
-        boolean isConfirmed = answer != null || !latest.containsKey(target);
-        if (sync.equals("held")
-                || sync.equals("unreachable")
-                || !state.text("connection").equals("connected")) {
-            return new Report("unknown", sync.equals("held") ? "held after a restore" : "not connected", isConfirmed);
+        long applied = Long.parseLong("0" + state.text("applied-revision"));
+        boolean isConfirmed = undone == null ? answer != null || !latest.containsKey(target) : applied > undone.value();
+        if (sync.equals("held")) {
+            return new Report("unknown", "its backend is held", isConfirmed);
         }
-        if (answer != null && answer.status() == TargetResult.Status.NOT_VERIFIED && !trustsAdapters) {
-            return new Report("unknown", "its adapter cannot read whether the change is in effect", false);
+        if (sync.equals("unreachable")
+                || !state.text("connection").equals("connected")
+                || state.text("cause").equals(Cause.NO_ANSWER.word())) {
+            return new Report("unknown", "not connected", isConfirmed, true);
+        }
+        boolean isVerifiedSince = answer != null
+                && applied >= answer.revision().value()
+                && (sync.equals("in-sync") || state.text("cause").equals(Cause.NOT_SHOWN.word()));
+        if (answer != null
+                && answer.status() == TargetResult.Status.NOT_VERIFIED
+                && !trustsAdapters
+                && !isVerifiedSince) {
+            return new Report("unknown", "it cannot be read whether the change is in effect", false);
         }
         return isConfirmed
                 ? READY

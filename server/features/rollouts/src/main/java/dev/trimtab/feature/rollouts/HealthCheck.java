@@ -46,9 +46,13 @@ final class HealthCheck {
                 ? Instant.parse(memo.path("unsettledSince").asText())
                 : now;
         isLate = !now.isBefore(unsettledSince.plus(policy.readyTimeout()));
+        Set<String> absentBefore = Set.copyOf(rollout.absent());
         subject.members(rollout.updated())
                 .filter(member -> member.hasChange() && !member.isReady() && !failed.containsKey(member.name()))
-                .forEach(member -> judge(member, fresh.contains(member.name())));
+                .forEach(member -> judge(
+                        member,
+                        fresh.contains(member.name()),
+                        member.isOffline() && !absentBefore.contains(member.name())));
         absent = subject.members().stream()
                 .filter(member -> member.isAbsent() && member.hold() == null && !failed.containsKey(member.name()))
                 .map(Member::name)
@@ -63,9 +67,20 @@ final class HealthCheck {
                         Map.Entry::getKey, one -> one.getValue().asText()));
     }
 
-    private void judge(Member member, boolean isFresh) {
+    /** Counts a member as failed that answered when it got the change, and no longer does. */
+    void lose(Member member) {
+        fail(member, "lost after its change");
+    }
+
+    boolean hasFailed(Member member) {
+        return failed.containsKey(member.name());
+    }
+
+    private void judge(Member member, boolean isFresh, boolean isLost) {
         String health = member.health();
-        if (member.isAbsent()) {
+        if (isLost && isLate) {
+            lose(member);
+        } else if (member.isAbsent() && !isLost) {
             if (isFresh && !isLate) {
                 pending.add(member);
             }

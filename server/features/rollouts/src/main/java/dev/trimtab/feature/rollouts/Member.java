@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param hold that lasts, in words; null for none
  * @param health {@code ready}, {@code progressing}, {@code unknown} while it is absent, or a word for a fault, such as {@code failed}
  * @param isReady whether it is healthy with what its configuration asks for
+ * @param isOffline whether it is absent because it does not answer
  * @param reason why it is not ready
  * @param observed when its health was last confirmed
  * @param cluster null for a member that is none
@@ -23,6 +24,7 @@ record Member(
         @Nullable String hold,
         String health,
         boolean isReady,
+        boolean isOffline,
         String reason,
         Instant observed,
         @Nullable Cluster cluster) {

@@ -7,9 +7,12 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.Kernel;
+import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.target.Selector;
+import dev.trimtab.core.transaction.ConfirmedCommits;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.Backends;
 import dev.trimtab.workflow.Effect;
 import dev.trimtab.workflow.runtime.StepFunction;
 import dev.trimtab.workflow.runtime.StepFunction.Result;
@@ -17,28 +20,39 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** What a change and a template have in common: the members are targets or places in them, and going back undoes each wave's transaction. */
 abstract class OnTargets implements Subject {
     private static final long POLL_MILLIS = 200;
-    private static final String NEWER = "somebody has changed its values since the rollout began";
+    static final String DRIFTED =
+            "its backend has another value there; it gets the change after 'trimtab drift --correct'";
+    static final String DESELECTED = "it no longer matches the selector";
+    static final String NEWER = "somebody has changed its values since the rollout began";
     private static final int MEMBERS_PER_MILLI = 5;
+    private static final int ASKED_AT_ONCE = 200;
 
     final Poll poll;
-    private final Supplier<Map<String, Member>> members = Suppliers.memoize(this::read);
+    private Supplier<Map<String, Member>> members = Suppliers.memoize(this::read);
 
     /** Everything that one poll looks at. The {@code reader} gives targets with the rights of whoever asks. */
     record Poll(
             Kernel kernel,
+            Backends backends,
+            String instance,
+            Set<String> superseded,
             Order order,
             Rollout rollout,
             Policy policy,
@@ -54,6 +68,7 @@ abstract class OnTargets implements Subject {
         long lastForward = poll.rollout().lastForward();
         Instant now = poll.kernel().clock().instant();
         Map<String, Member> all = new LinkedHashMap<>();
+        Set<String> deselected = poll.order().deselected(poll.kernel().targets());
         poll.order().places().forEach((name, place) -> {
             var target = new TargetId(place.target());
             poll.kernel().targets().find(target).ifPresent(view -> {
@@ -64,10 +79,23 @@ abstract class OnTargets implements Subject {
                                         && latest <= lastForward
                                         && !poll.rollout().undone().contains(latest)));
                 Evidence.Report report = poll.evidence().of(target);
-                if (hasChange && report.health().equals("ready")) {
+                if (hasChange && poll.evidence().wasCancelled(target)) {
+                    report = new Evidence.Report("failed", "its change was not confirmed, and is undone", false);
+                } else if (hasChange && report.health().equals("ready")) {
                     report = fault(place)
                             .map(fault -> new Evidence.Report("unhealthy", fault, true))
                             .orElse(report);
+                }
+                String hold = null;
+                boolean isDue = !updated.contains(name);
+                if (!hasChange
+                        && (poll.order().hasOtherValues(name, view)
+                                || (isDue && poll.superseded().contains(name)))) {
+                    hold = NEWER;
+                } else if (isDue && deselected.contains(name)) {
+                    hold = DESELECTED;
+                } else if (isDue && hasDrifted(name, target)) {
+                    hold = DRIFTED;
                 }
                 boolean mayRunChange = latest > 0 && (hasChange || !report.isConfirmed());
                 all.put(
@@ -76,15 +104,91 @@ abstract class OnTargets implements Subject {
                                 name,
                                 hasChange,
                                 mayRunChange,
-                                !hasChange && poll.order().hasOtherValues(name, view) ? NEWER : null,
+                                hold,
                                 report.health(),
                                 report.health().equals("ready"),
+                                report.isOffline(),
                                 report.reason(),
                                 now,
                                 null));
             });
         });
         return all;
+    }
+
+    private boolean hasDrifted(String member, TargetId target) {
+        return poll.backends().lastDrift(target).stream()
+                .flatMap(one -> one.drift().stream())
+                .flatMap(drift -> Stream.concat(drift.edits().stream(), drift.unfit().stream()))
+                .anyMatch(edit -> poll.order().changed(member).anyMatch(path -> Order.overlap(path, edit.path())));
+    }
+
+    @Override
+    public void compare(Collection<String> names, Instant since) {
+        Predicate<TargetId> isFresh = target -> poll.backends().lastDrift(target).stream()
+                .allMatch(one -> one.drift()
+                        .filter(drift -> drift.checked().isAfter(since))
+                        .isPresent());
+        var _ = ask(
+                members(names)
+                        .filter(member -> !member.isAbsent() && !isFresh.test(target(member)))
+                        .toList(),
+                target -> poll.backends().drift(target).isEmpty());
+        members = Suppliers.memoize(this::read);
+    }
+
+    @Override
+    public List<Member> silent(List<Member> some) {
+        Set<TargetId> silent = ask(some, target -> !poll.backends().answers(target));
+        return some.stream().filter(member -> silent.contains(target(member))).toList();
+    }
+
+    /** The targets of some members for which a question to their backends is true. */
+    private Set<TargetId> ask(List<Member> some, Predicate<TargetId> question) {
+        return some.stream()
+                .map(this::target)
+                .distinct()
+                .filter(poll.backends()::drives)
+                .gather(Gatherers.mapConcurrent(
+                        ASKED_AT_ONCE, target -> Optional.of(target).filter(question)))
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
+    }
+
+    private TargetId target(Member member) {
+        return new TargetId(
+                Objects.requireNonNull(poll.order().places().get(member.name())).target());
+    }
+
+    /** The id of a rollout's unconfirmed wave. */
+    static String commitId(String instance) {
+        return "rollout-" + instance;
+    }
+
+    private ConfirmedCommits commits() {
+        return poll.kernel().transactions().confirmedCommits();
+    }
+
+    @Override
+    public Optional<Instant> confirmBy() {
+        return commits()
+                .deadline(commitId(poll.instance()), poll.rollout().transaction())
+                .map(deadline -> deadline.minus(
+                        policy().confirmWithin().orElse(Confirmation.WITHIN_MAX).dividedBy(2)));
+    }
+
+    @Override
+    public void confirm() {
+        long wave = poll.rollout().transaction();
+        List<Member> sent = members().stream()
+                .filter(member -> member.hasChange() && poll.evidence().latest(target(member)) == wave)
+                .toList();
+        Set<TargetId> lost = new HashSet<>(ask(
+                sent.stream().filter(Member::isReady).toList(),
+                target -> !poll.backends().answers(target)));
+        sent.stream().filter(member -> !member.isReady()).forEach(member -> lost.add(target(member)));
+        commits()
+                .settle(commitId(poll.instance()), wave, target -> lost.size() == sent.size() || lost.contains(target));
     }
 
     /** What is wrong at a place whose backend has confirmed the change. */
@@ -129,11 +233,16 @@ abstract class OnTargets implements Subject {
         return member -> matching.contains(member.name());
     }
 
-    /** Those that are absent or have failed are judged by the budgets. */
+    /** Those that have refused the change, or were absent before it, are judged by the budgets alone. */
     @Override
     public Collection<String> ownTargets() {
+        Set<String> absentBefore = Set.copyOf(poll.rollout().absent());
         return members().stream()
-                .filter(member -> member.hasChange() && member.isReady())
+                .filter(member -> member.hasChange()
+                        && (member.isReady()
+                                || (member.isOffline()
+                                        && !absentBefore.contains(member.name())
+                                        && !poll.evidence().wasCancelled(target(member)))))
                 .map(Member::name)
                 .toList();
     }
@@ -146,6 +255,7 @@ abstract class OnTargets implements Subject {
     @Override
     public Result goBack(long transaction, String comment, ObjectNode answer) {
         Rollout rollout = poll.rollout();
+        commits().settle(commitId(poll.instance()), transaction, _ -> true);
         answer.put(
                 "lastForward",
                 rollout.lastForward() > 0 || rollout.made().isEmpty()
@@ -176,7 +286,11 @@ abstract class OnTargets implements Subject {
                                 poll.order().template() == null),
                         answer,
                         false,
-                        author == null ? null : author.principal());
+                        author == null ? null : author.principal(),
+                        policy().confirmWithin()
+                                .filter(_ -> undone == 0 && poll.order().template() == null)
+                                .map(within -> new Confirmation(commitId(poll.instance()), within))
+                                .orElse(null));
     }
 
     @Override

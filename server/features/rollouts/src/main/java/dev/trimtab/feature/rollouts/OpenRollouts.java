@@ -50,12 +50,12 @@ record OpenRollouts(Rollouts rollouts) implements UnfinishedWork {
         }
 
         @Override
-        public String resume(Principal principal) {
+        public String resume(Principal principal, boolean isPaused) {
             String name = "the rollout of " + at.deployment() + " " + at.version() + " in " + at.target();
             try {
-                rollouts.resume(principal, at);
+                rollouts.resume(principal, at, isPaused);
                 return name
-                        + (at.paused() == null ? " goes on" : " is paused")
+                        + (at.paused() == null && !isPaused ? " goes on" : " is paused")
                         + (at.healthyWave() == 0 ? " at its start" : " at wave " + at.healthyWave());
             } catch (FailureException e) {
                 return name + " could not be started: " + e.failure().message();

@@ -4,16 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.read.VisibleTarget;
+import dev.trimtab.core.target.Selector;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
@@ -22,11 +27,15 @@ import dev.trimtab.workflow.runtime.Configurations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,14 +73,30 @@ record Order(
     /**
      * @param path empty for a whole target
      * @param start null for a template, and when the rollout has ended
+     * @param changed the nodes that the rollout changes there; null if only its operations tell
      */
     record Place(
             String target,
             String path,
             String health,
-            @Nullable Start start) {
+            @Nullable Start start,
+            @Nullable List<String> changed) {
+        private static final int CHANGED_MAX = 100;
+
+        /** A whole target. Of many edits it keeps the nodes above them. */
+        static Place of(TargetId target, TargetChange change) {
+            List<Path> paths = change.edits().stream().map(Edit::path).toList();
+            while (paths.size() > CHANGED_MAX) {
+                paths = paths.stream()
+                        .map(path -> path.isRoot() ? path : path.parent())
+                        .distinct()
+                        .toList();
+            }
+            return new Place(target.value(), "", "", null, Lists.transform(paths, Path::toString));
+        }
+
         Place startingAt(@Nullable Start other) {
-            return new Place(target, path, health, other);
+            return new Place(target, path, health, other, other == null ? null : changed);
         }
     }
 
@@ -83,7 +108,12 @@ record Order(
      * @param value as JSON; null for a delete
      * @param targets empty for all
      */
-    record Operation(String kind, String path, @Nullable String value, Set<String> targets) {}
+    record Operation(
+            String kind,
+            String path,
+            @Nullable String value,
+            Set<String> targets,
+            @Nullable String selector) {}
 
     record Template(String service, String text) {}
 
@@ -143,6 +173,30 @@ record Order(
                 .hashCode();
     }
 
+    Stream<Path> changed(String member) {
+        List<String> known = Objects.requireNonNull(places.get(member)).changed();
+        return (known == null ? writes(List.of(member)).stream().map(Effect.Write::path) : known.stream())
+                .map(Path::parse);
+    }
+
+    /** The members that the selector of one of their operations no longer matches. */
+    Set<String> deselected(Targets targets) {
+        Map<String, Set<String>> matching = new HashMap<>();
+        Set<String> left = new HashSet<>();
+        for (Operation operation : operations) {
+            if (operation.selector() != null) {
+                left.addAll(Sets.difference(
+                        operation.targets().isEmpty() ? places.keySet() : operation.targets(),
+                        matching.computeIfAbsent(
+                                operation.selector(),
+                                text -> targets.matching(Selector.parse(text)).stream()
+                                        .map(TargetId::value)
+                                        .collect(Collectors.toSet()))));
+            }
+        }
+        return left;
+    }
+
     /** Whether both write the same node of a target, or one a node above that of the other. */
     boolean overlaps(Order other) {
         Map<String, Collection<String>> theirs = other.targetsByPath();
@@ -159,7 +213,7 @@ record Order(
     }
 
     /** A key that one path leaves out or has as a wildcard matches any value. */
-    private static boolean overlap(Path one, Path other) {
+    static boolean overlap(Path one, Path other) {
         return Streams.zip(
                         one.elements().stream(),
                         other.elements().stream(),

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -64,7 +65,8 @@ record Orders(Kernel kernel, Subjects subjects) {
                         one.path("operation").asText(),
                         one.path("path").asText(),
                         one.has("value") ? one.path("value").toString() : null,
-                        targets.equals(members) ? Set.of() : targets));
+                        targets.equals(members) ? Set.of() : targets,
+                        one.path("selector").textValue()));
             }
         });
         JsonNode first = operations.path(0);
@@ -76,8 +78,9 @@ record Orders(Kernel kernel, Subjects subjects) {
                         TITLE_MAX,
                         "...")
                 + (operations.size() > 1 ? " and " + (operations.size() - 1) + " more" : "");
-        requireCanGoOut(author, tried.result());
-        return order(title, author, comment, policy, members, all, null).startingNow(kernel.targets());
+        requireCanGoOut(tried.result());
+        return order(title, author, comment, policy, places(members, tried.result()), all, null)
+                .startingNow(kernel.targets());
     }
 
     Order ofTemplate(Principal author, Order.Template template, String policy, String comment) {
@@ -90,17 +93,29 @@ record Orders(Kernel kernel, Subjects subjects) {
                     + "; end that rollout, or delete the service's 'next'");
         }
         Set<String> members = new TreeSet<>();
-        tryOut(author, versions.adopt(template.service(), template.text()))
-                .targets()
-                .forEach((target, change) -> {
-                    if (!target.equals(TargetId.SYSTEM) && !change.edits().isEmpty()) {
-                        members.add(target.value());
-                    }
-                });
+        CommitResult tried = tryOut(author, versions.adopt(template.service(), template.text()));
+        tried.targets().forEach((target, change) -> {
+            if (!target.equals(TargetId.SYSTEM) && !change.edits().isEmpty()) {
+                members.add(target.value());
+            }
+        });
         if (!members.isEmpty()) {
             tryOut(author, List.of(versions.give(template.service(), template.text(), members)));
         }
-        return order(template.service(), author, comment, policy, members, List.of(), template);
+        if (!policy.isEmpty() && new Policy(policy(policy)).confirmWithin().isPresent()) {
+            throw Planner.refusal(
+                    "policy " + policy
+                            + " has confirm-within, which is only for changes: a template's wave would lock the server's own configuration");
+        }
+        return order(template.service(), author, comment, policy, places(members, tried), List.of(), template);
+    }
+
+    private static Map<String, Order.Place> places(Set<String> members, CommitResult tried) {
+        return Maps.toMap(
+                members,
+                name -> Order.Place.of(
+                        new TargetId(name),
+                        Objects.requireNonNull(tried.targets().get(new TargetId(name)))));
     }
 
     private Order order(
@@ -108,13 +123,13 @@ record Orders(Kernel kernel, Subjects subjects) {
             Principal author,
             String comment,
             String policy,
-            Set<String> members,
+            Map<String, Order.Place> places,
             List<Order.Operation> operations,
             Order.@Nullable Template template) {
-        if (members.isEmpty()) {
+        if (places.isEmpty()) {
             throw Planner.refusal("no target would change, so there is nothing to roll out");
         }
-        Map<String, Order.Place> places = Maps.toMap(members, target -> new Order.Place(target, "", "", null));
+
         return new Order(
                 title,
                 Order.Author.of(author),
@@ -158,6 +173,7 @@ record Orders(Kernel kernel, Subjects subjects) {
                     one.path("target").asText(),
                     path,
                     one.path("health").asText(path + request.at("/health/path").asText()),
+                    null,
                     null);
             String name = place.target() + ":" + path;
             places.put(places.containsKey(name) ? name + " #" + (places.size() + 1) : name, place);
@@ -166,7 +182,7 @@ record Orders(Kernel kernel, Subjects subjects) {
                         call.targets().apply(place.target()), Configurations.path(place.health()), Content.ALL);
             }
         }
-        var update = new Order.Operation("update", "", request.path("value").toString(), Set.of());
+        var update = new Order.Operation("update", "", request.path("value").toString(), Set.of(), null);
         var order = new Order(
                 "one value at " + places.size() + " places",
                 null,
@@ -209,18 +225,22 @@ record Orders(Kernel kernel, Subjects subjects) {
         var change = new Effect.Change(writes, JsonNodeFactory.instance.objectNode(), "", 0);
         CommitResult result =
                 kernel.transactions().commit(new Command(principal, Configurations.operations(change)).asDryRun());
-        requireCanGoOut(principal, result);
+        requireCanGoOut(result);
+        requireCanGoBack(principal, result);
         return result;
     }
 
-    /** A wave waits for a lock or an approval. Nothing else may be in the way, also not on the way back. */
-    private void requireCanGoOut(Principal principal, CommitResult result) {
+    /** A wave waits for a lock or an approval. Nothing else may be in the way. */
+    private static void requireCanGoOut(CommitResult result) {
         result.objections().stream()
                 .filter(one -> one.check() != Check.LOCK && one.check() != Check.APPROVAL)
                 .findFirst()
                 .ifPresent(one -> {
                     throw Planner.refusal("this cannot go out in waves: " + one.message());
                 });
+    }
+
+    private void requireCanGoBack(Principal principal, CommitResult result) {
         result.targets().forEach((target, change) -> {
             PolicyDecision undo = kernel.authorizer().decide(principal, Action.ROLLBACK, target);
             if (change.requestedEdits().stream()

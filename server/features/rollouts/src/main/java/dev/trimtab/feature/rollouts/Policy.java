@@ -51,6 +51,11 @@ record Policy(JsonNode entry) {
         return seconds("soak-time", 0);
     }
 
+    /** The length of each wave's rollback timer; empty for none. */
+    Optional<Duration> confirmWithin() {
+        return Optional.of(seconds("confirm-within", 0)).filter(Duration::isPositive);
+    }
+
     private Duration seconds(String leaf, int otherwise) {
         return Duration.ofMillis(Math.round(entry.path(leaf).asDouble(otherwise) * 1000));
     }

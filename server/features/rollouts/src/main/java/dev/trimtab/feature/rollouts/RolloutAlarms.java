@@ -100,10 +100,11 @@ record RolloutAlarms(Workflows workflows, InstantSource clock) implements AlarmS
         State.Pending pending = instance.state().pending();
         if (pending == null
                 || !(pending.effect() instanceof Effect.Call call)
-                || call.memo().path(PLANNED).asBoolean()) {
+                || call.memo().path(PLANNED).asBoolean()
+                || call.memo().has(Effect.Call.REQUEST)) {
             return Optional.empty();
         }
-        // An approval, and a wait that an earlier release has stored, have only their words.
+        // A wait that an earlier release has stored has only its words.
         return Optional.of(call.waitingFor().isEmpty() ? call.function() : call.waitingFor())
                 .filter(what -> Stream.of("the soak time", "the next window", "the end of a hold", "the approval")
                         .noneMatch(what::startsWith));

@@ -4,7 +4,6 @@ import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.word;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Json;
@@ -15,16 +14,19 @@ import dev.trimtab.api.rest.workflow.WorkflowJson;
 import dev.trimtab.api.rest.workflow.WorkflowResource;
 import dev.trimtab.contract.rollouts.NewRolloutDto;
 import dev.trimtab.contract.rollouts.NewTemplateRolloutDto;
+import dev.trimtab.contract.rollouts.PlannedWaveDto;
 import dev.trimtab.contract.rollouts.RolloutAbortDto;
 import dev.trimtab.contract.rollouts.RolloutClusterDto;
 import dev.trimtab.contract.rollouts.RolloutDto;
 import dev.trimtab.contract.rollouts.RolloutListDto;
 import dev.trimtab.contract.rollouts.RolloutPauseDto;
+import dev.trimtab.contract.rollouts.RolloutPreviewDto;
 import dev.trimtab.contract.rollouts.RolloutWaveDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.workflows.ReasonDto;
 import dev.trimtab.workflow.runtime.Instance;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -51,16 +53,35 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
     }
 
     public RolloutDto startChange(Call<?> call) {
+        List<String> warnings = new ArrayList<>();
         return start(call, () -> {
-            TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
-            JsonNode operations = Json.read(call.ctx().bodyAsBytes()).path("operations");
-            return orders.ofChange(
-                    call.principal(),
-                    operations,
-                    tried,
-                    call.query().text("policy", ""),
-                    call.query().text("comment", tried.request().comment()));
-        });
+                    TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
+                    Order order = order(call, tried);
+                    warnings.addAll(tried.request().warnings());
+                    warnings.addAll(rollouts.warnings(call.principal(), order));
+                    return order;
+                })
+                .withWarnings(nullIfEmpty(warnings));
+    }
+
+    public RolloutPreviewDto previewChange(Call<?> call) {
+        TransactionWrites.Tried tried = TransactionWrites.tried(call, api.changes());
+        if (tried.result().targets().isEmpty()) {
+            return new RolloutPreviewDto(List.of(), List.of());
+        }
+        Order order = order(call, tried);
+        return new RolloutPreviewDto(
+                each(rollouts.plan(call.principal(), order), wave -> new PlannedWaveDto(wave.name(), wave.clusters())),
+                rollouts.warnings(call.principal(), order));
+    }
+
+    private Order order(Call<?> call, TransactionWrites.Tried tried) {
+        return orders.ofChange(
+                call.principal(),
+                Json.read(call.ctx().bodyAsBytes()).path("operations"),
+                tried,
+                call.query().text("policy", ""),
+                call.query().text("comment", tried.request().comment()));
     }
 
     public RolloutDto startTemplate(Call<NewTemplateRolloutDto> call) {

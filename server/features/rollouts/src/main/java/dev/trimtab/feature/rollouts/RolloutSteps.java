@@ -3,7 +3,6 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.Sets;
 import dev.trimtab.workflow.Problem;
 import dev.trimtab.workflow.ProblemException;
 import dev.trimtab.workflow.Signature;
@@ -16,6 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,10 +26,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The functions {@code rollout.*}, for one poll. The workflows {@code rollout}, {@code change-rollout} and {@code rolling-change} put them in order. */
 public final class RolloutSteps {
+    /** A comparison that is older is repeated before a member gets the change. */
+    private static final Duration COMPARISON_AGE = Duration.ofSeconds(30);
+
     private final Invocation call;
     private final Rollout rollout;
     private final Subject subject;
@@ -52,6 +58,7 @@ public final class RolloutSteps {
             JsonNode kept = switch (result) {
                 case Done done -> done.value();
                 case StepFunction.Wait wait -> wait.memo();
+                case StepFunction.Pause pause -> pause.memo();
                 case StepFunction.Commit commit -> commit.value();
             };
             subjects.lists.shorten((ObjectNode) kept, steps.rollout, call.isDryRun());
@@ -97,6 +104,7 @@ public final class RolloutSteps {
     private Result start(int wave, ObjectNode answer) {
         Set<String> due = new LinkedHashSet<>(rollout.clusters(wave));
         rollout.updated().forEach(due::remove);
+        compare(due);
         Map<String, Rollout.Skip> skipped = new TreeMap<>();
         List<Member> started = new ArrayList<>();
         subject.members(due)
@@ -111,12 +119,17 @@ public final class RolloutSteps {
                         names.stream().filter(rollout.skipped()::containsKey).toList()));
         answer.set(
                 "absent",
-                Rollout.JSON.valueToTree(names(Stream.concat(
-                                subject.members(rollout.absent()),
-                                started.stream().filter(member -> !member.hasChange()))
+                Rollout.JSON.valueToTree(names(Stream.concat(subject.members(rollout.absent()), started.stream())
                         .filter(Member::isAbsent))));
         return subject.start(
                 started, "Wave " + wave + " of " + rollout.waves().size() + ": " + subject.title() + on(names), answer);
+    }
+
+    private void compare(Collection<String> due) {
+        if (!call.isDryRun()) {
+            subject.compare(
+                    due, Collections.max(List.of(call.since(), call.now().minus(COMPARISON_AGE))));
+        }
     }
 
     /** The readers of each target see the comment, and may not know the other targets. */
@@ -136,6 +149,9 @@ public final class RolloutSteps {
         if (call.isDryRun()) {
             return await(
                     gate(JsonNodeFactory.instance.objectNode()), "wave " + rollout.wave() + " to be ready and to soak");
+        }
+        if (isConfirmationDue()) {
+            return confirm(memo.deepCopy());
         }
         boolean wasReady = call.memo().has("wasReady");
         HealthCheck check = check(wasReady ? Set.of() : fresh());
@@ -165,8 +181,47 @@ public final class RolloutSteps {
         }
         List<String> stale = subject.policy().soakTime().isZero() ? List.of() : notObservedSince(end);
         return stale.isEmpty()
-                ? new Done(gate(check.answer()), "")
+                ? afterSoak(check, next)
                 : await(next, HealthCheck.names(stale) + " to be observed after the soak time");
+    }
+
+    private boolean isConfirmationDue() {
+        return subject.confirmBy().filter(time -> !call.now().isBefore(time)).isPresent();
+    }
+
+    /** The next poll finds the members that were undone. */
+    private Result confirm(ObjectNode next) {
+        subject.confirm();
+        return await(next, "the confirmation of the wave");
+    }
+
+    /** A connection outlasts the change that cuts it, so each member is asked once more. A wave in which none is ready proves nothing. */
+    private Result afterSoak(HealthCheck check, ObjectNode next) {
+        if (subject.confirmBy().isPresent()) {
+            return confirm(next);
+        }
+        List<Member> silent = subject.silent(ready(fresh(), check));
+        if (!silent.isEmpty()) {
+            silent.forEach(check::lose);
+            return await(next.setAll(check.answer()), "the " + subject.noun() + " to be ready");
+        }
+        boolean isUnproven = ready(fresh(), check).isEmpty()
+                && (ready(rollout.updated(), check).isEmpty()
+                        || subject.members().stream()
+                                .anyMatch(member -> !member.hasChange()
+                                        && subject.skip(member).isEmpty()));
+        return isUnproven && !memo.has("wasUnproven")
+                ? new StepFunction.Pause(
+                        next.put("wasUnproven", true),
+                        "none of the " + subject.noun() + " of wave " + rollout.wave()
+                                + " became ready, so the wave proves nothing. Resume to go on, or abort")
+                : new Done(gate(check.answer()), "");
+    }
+
+    private List<Member> ready(Collection<String> names, HealthCheck check) {
+        return subject.members(names)
+                .filter(member -> member.hasChange() && member.isReady() && !check.hasFailed(member))
+                .toList();
     }
 
     /** What is against the gate stops a soak. Before it begins, or while something is not known, the gate has the time that members have. */
@@ -232,16 +287,24 @@ public final class RolloutSteps {
 
     /** An instance with the names of clusters has no room for one more list. */
     private ObjectNode notReached(ObjectNode answer, List<String> members) {
-        List<String> newer =
-                names(subject.members(members).filter(member -> rollout.kind() != null && member.hold() != null));
-        Set<String> away = Sets.difference(new LinkedHashSet<>(members), Set.copyOf(newer));
-        List<String> notes = new ArrayList<>();
-        if (!away.isEmpty()) {
-            notes.add("not reached: " + HealthCheck.names(away));
-        }
-        if (!newer.isEmpty()) {
-            notes.add("left with newer values: " + HealthCheck.names(newer));
-        }
+        Map<String, String> reasons = Map.of(
+                OnTargets.NEWER,
+                "left with newer values",
+                OnTargets.DRIFTED,
+                "left with drift",
+                OnTargets.DESELECTED,
+                "no longer selected");
+        Map<String, List<String>> byReason = members.stream()
+                .collect(Collectors.groupingBy(
+                        name -> subject.member(name)
+                                .map(Member::hold)
+                                .map(reasons::get)
+                                .orElse("not reached"),
+                        () -> new TreeMap<>(Comparator.<String>reverseOrder()),
+                        Collectors.toList()));
+        List<String> notes = byReason.entrySet().stream()
+                .map(some -> some.getKey() + ": " + HealthCheck.names(some.getValue()))
+                .toList();
         answer.put("note", notes.isEmpty() ? null : String.join("; ", notes));
         return rollout.kind() == null ? answer : answer.set("absent", Rollout.JSON.valueToTree(members));
     }
@@ -255,6 +318,10 @@ public final class RolloutSteps {
                     "the skipped " + subject.noun() + " stay as they are");
         }
         Optional<String> closed = subject.hold().map(RolloutSteps::endOf).or(this::closedWindow);
+        if (closed.isEmpty()) {
+            compare(names(subject.members(rollout.skipped().keySet())
+                    .filter(member -> member.skip().isEmpty())));
+        }
         Map<String, Rollout.Skip> skipped = new TreeMap<>();
         List<Member> started = new ArrayList<>();
         for (Member member : subject.members(rollout.skipped().keySet())
@@ -266,7 +333,10 @@ public final class RolloutSteps {
                 skipped.put(member.name(), member.skip().orElse(Rollout.Skip.ABSENT));
             }
         }
-        if (rollout.kind() != null && started.isEmpty() && !skipped.containsValue(Rollout.Skip.ABSENT)) {
+        if (rollout.kind() != null
+                && started.isEmpty()
+                && !skipped.containsValue(Rollout.Skip.ABSENT)
+                && subject.members(skipped.keySet()).noneMatch(member -> OnTargets.DRIFTED.equals(member.hold()))) {
 
             return new Done(answer(answer, Rollout.Stage.DONE, skipped), "");
         }
@@ -284,7 +354,14 @@ public final class RolloutSteps {
     /** Waits for the answers of the members that have caught up. */
     private Result settle() {
         HealthCheck check = check(Set.copyOf(rollout.joined()));
-        return check.isPending() && check.problem().isEmpty() && !call.isDryRun()
+        boolean waits = check.isPending() && check.problem().isEmpty() && !call.isDryRun();
+        if (isConfirmationDue() || (!waits && subject.confirmBy().isPresent())) {
+            return confirm(check.memo());
+        }
+        if (!waits && !call.isDryRun()) {
+            subject.silent(ready(rollout.joined(), check)).forEach(check::lose);
+        }
+        return waits
                 ? await(check.memo(), "the " + subject.noun() + " that catch up to be ready")
                 : new Done(
                         notReached(check.answer(), unconfirmed(rollout.skipped().keySet())), "");

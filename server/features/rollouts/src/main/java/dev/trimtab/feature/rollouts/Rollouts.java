@@ -99,15 +99,7 @@ public final class Rollouts {
      */
     Optional<Progress> start(Principal principal, @Nullable String given, String request, Supplier<Order> ordering) {
         InstanceStarter starter = workflows.starter();
-        try {
-            starter.requireStartable(principal, OF_CHANGES);
-        } catch (FailureException e) {
-            throw e.failure() instanceof Failure.NotFound
-                    ? new Failure.Denied(principal.subject() + " may not start a rollout: that needs the workflow "
-                                    + OF_CHANGES + " and its groups, by default operator")
-                            .asException()
-                    : e;
-        }
+
         String key = given == null ? UUID.randomUUID().toString() : given;
         String id = InstanceStarter.keyedId(principal, key);
         if (!starter.hasStarted(principal, key)) {
@@ -125,7 +117,8 @@ public final class Rollouts {
                 if (!starter.hasStarted(principal, key)) {
                     requireNoOverlap(order);
                     subjects.orders.put(id, order, false);
-                    starter.startOnce(key, principal, OF_CHANGES, null, input);
+                    starter.startForAuthor(key, principal, OF_CHANGES, input);
+                    subjects.supersessions.watch(id, order);
                 }
             }
         }
@@ -133,6 +126,16 @@ public final class Rollouts {
                 .filter(instance ->
                         instance.state().input().path("request").asText().equals(request))
                 .map(Progress::new);
+    }
+
+    /** The waves that an order would have. */
+    List<Rollout.Wave> plan(Principal principal, Order order) {
+        requireNoOverlap(order);
+        return subjects.plan(order, reader(principal)).waves();
+    }
+
+    List<String> warnings(Principal principal, Order order) {
+        return subjects.warnings.of(principal, order, subjects.beforeStart(order, reader(principal)));
     }
 
     /** Which of two rollouts reaches a target last is chance. */
@@ -157,9 +160,16 @@ public final class Rollouts {
     }
 
     /** Goes on with a rollout of another server, whose configuration has been restored. */
-    public Progress resume(Principal principal, Resumption from) {
+    public Progress resume(Principal principal, Resumption from, boolean isPaused) {
         ObjectNode input = Rollout.JSON.valueToTree(
                 new Request(from.target(), from.deployment(), from.version(), from.downgrade()));
+        input.set("resume", Rollout.JSON.valueToTree(from));
+
+        if (isPaused) {
+            return new Progress(workflows
+                    .starter()
+                    .startPaused(principal, WORKFLOW, input, Instance.Pause.ofRestore(clock.instant())));
+        }
         Instance started = workflows
                 .starter()
                 .start(principal, WORKFLOW, null, input.set("resume", Rollout.JSON.valueToTree(from)));
@@ -240,7 +250,17 @@ public final class Rollouts {
 
     /** A rollout that only waits for skipped clusters does not go back: it stops waiting. */
     public Progress abort(Principal principal, String id, boolean goBack, String reason) {
-        boolean isFinished = require(principal, id).isFinished();
+        Progress progress = require(principal, id);
+        boolean isFinished = progress.isFinished();
+        if (!goBack
+                && progress.rollout()
+                        .flatMap(rollout ->
+                                transactions.confirmedCommits().deadline(OnTargets.commitId(id), rollout.transaction()))
+                        .filter(clock.instant()::isBefore)
+                        .isPresent()) {
+            throw Planner.refusal("the timer of the last wave would undo it; first run 'trimtab pending confirm "
+                    + OnTargets.commitId(id) + "', or abort without --keep");
+        }
         return new Progress(workflows.steering().cancel(principal, id, goBack && !isFinished, reason));
     }
 }

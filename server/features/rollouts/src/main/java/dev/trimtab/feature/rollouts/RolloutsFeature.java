@@ -7,11 +7,13 @@ import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.api.rest.Router;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.core.Kernel;
+import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.instruments.metrics.Samples;
+import dev.trimtab.southbound.Backends;
 import dev.trimtab.workflow.runtime.Library;
 import dev.trimtab.workflow.runtime.Workflows;
 import java.net.URL;
@@ -39,10 +41,19 @@ public final class RolloutsFeature implements Feature {
     private final List<AlarmSource> alarms;
 
     public RolloutsFeature(
-            Kernel kernel, Workflows workflows, Ownership ownership, Supplier<Optional<TemplateVersions>> templates) {
+            Kernel kernel,
+            Backends backends,
+            Workflows workflows,
+            Ownership ownership,
+            Supplier<Optional<TemplateVersions>> templates) {
         this.workflows = workflows;
         this.ownership = ownership;
-        subjects = new Subjects(kernel, templates);
+        subjects = new Subjects(kernel, backends, templates);
+        workflows
+                .unfinished()
+                .forEach(open -> subjects.orders
+                        .find(open.id())
+                        .ifPresent(order -> subjects.supersessions.watch(open.id(), order)));
         orders = new Orders(kernel, subjects);
         all = new Rollouts(kernel, workflows, ownership, subjects);
         alarms = List.of(new ReleaseAlarms(kernel.targets()), new RolloutAlarms(workflows, kernel.clock()));
@@ -57,6 +68,7 @@ public final class RolloutsFeature implements Feature {
     public void workflows(Library library) {
         new PlanSteps(ownership, subjects, orders).addTo(library);
         RolloutSteps.addTo(library, subjects);
+        library.add(new RolloutGuard(orders.kernel().reads()));
         library.add(file("rollout.yaml"));
         library.add(file("change-rollout.yaml"));
         library.succeed(FIRST_ROLLING_CHANGE, file("rolling-change.yaml"));
@@ -64,6 +76,11 @@ public final class RolloutsFeature implements Feature {
 
     private static URL file(String name) {
         return Objects.requireNonNull(RolloutsFeature.class.getResource(name));
+    }
+
+    @Override
+    public List<AdmissionCheck> checks() {
+        return List.of(subjects.supersessions);
     }
 
     @Override
@@ -97,6 +114,7 @@ public final class RolloutsFeature implements Feature {
         routes.answer(RolloutsApi.START_ROLLOUT, rollouts::start);
         routes.answer(RolloutsApi.START_CHANGE_ROLLOUT, rollouts::startChange);
         routes.answer(RolloutsApi.START_TEMPLATE_ROLLOUT, rollouts::startTemplate);
+        routes.answer(RolloutsApi.PREVIEW_CHANGE_ROLLOUT, rollouts::previewChange);
         routes.answer(RolloutsApi.GET_ROLLOUT, rollouts::get);
         routes.answer(RolloutsApi.PAUSE_ROLLOUT, rollouts::pause);
         routes.answer(RolloutsApi.RESUME_ROLLOUT, rollouts::resume);

@@ -3,6 +3,7 @@ package dev.trimtab.feature.rollouts;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.log.Codec;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import java.io.ByteArrayInputStream;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -48,6 +50,12 @@ final class SideRecords<T> {
             fresh.put(id, true);
             table.put(id, value);
         }
+    }
+
+    /** Fails with its transaction if somebody else changes the record first. */
+    RecordChange change(String id, Function<Optional<T>, T> next) {
+        Optional<Table.Row<T>> row = table.find(id);
+        return table.change(id, row, Optional.of(next.apply(row.map(Table.Row::value))));
     }
 
     Optional<T> find(String id) {

@@ -3,6 +3,7 @@ package dev.trimtab.feature.rollouts;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.workflow.runtime.StepFunction.Result;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,22 @@ interface Subject {
     default Optional<Rollout.Skip> skip(Member member) {
         return member.skip();
     }
+
+    /** Compares members with their configuration before they get the change, unless that was done after a time. */
+    default void compare(Collection<String> names, Instant since) {}
+
+    /** Those of some members that seem to be there, and do not answer when they are asked. */
+    default List<Member> silent(List<Member> members) {
+        return List.of();
+    }
+
+    /** When the last wave has to be confirmed; empty unless its rollback timer runs. */
+    default Optional<Instant> confirmBy() {
+        return Optional.empty();
+    }
+
+    /** Confirms the last wave at the members that are ready and answer, and undoes it at the others. */
+    default void confirm() {}
 
     /** Whether something else has taken its place, so that nobody catches up any more. */
     boolean isSuperseded();

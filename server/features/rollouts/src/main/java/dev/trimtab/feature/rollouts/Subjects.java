@@ -18,6 +18,7 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.Backends;
 import dev.trimtab.workflow.runtime.Configurations;
 import dev.trimtab.workflow.runtime.Instance;
 import java.util.List;
@@ -38,13 +39,19 @@ final class Subjects {
 
     final MemberLists lists;
     final SideRecords<Order> orders;
+    final Supersessions supersessions;
+    final Warnings warnings;
     private final Kernel kernel;
+    private final Backends backends;
     private final Supplier<Optional<TemplateVersions>> templates;
     private final LoadingCache<Long, Map<TargetId, Revision>> revisions;
     private volatile Set<String> cleaned = Set.of();
 
-    Subjects(Kernel kernel, Supplier<Optional<TemplateVersions>> templates) {
+    Subjects(Kernel kernel, Backends backends, Supplier<Optional<TemplateVersions>> templates) {
         this.kernel = kernel;
+        this.backends = backends;
+        supersessions = new Supersessions(kernel.store());
+        warnings = new Warnings(kernel.reads(), backends);
         this.templates = templates;
         lists = new MemberLists(kernel.store());
         orders = new SideRecords<>(kernel.store(), "order", Order.class);
@@ -67,7 +74,7 @@ final class Subjects {
                                 reader.apply(rollout.target()),
                                 rollout.deployment(),
                                 kernel.clock().instant()))
-                : of(order(instance), rollout, reader);
+                : of(instance, order(instance), rollout, reader);
     }
 
     /** Only the instance that was started for an order gets it, so no other workflow can act as its author. */
@@ -79,11 +86,14 @@ final class Subjects {
     }
 
     Rollout plan(Order order, Function<String, VisibleTarget> reader) {
-        Rollout rollout = Rollout.ofOrder(order);
-        return Planner.plan(rollout, of(order, rollout, reader));
+        return Planner.plan(Rollout.ofOrder(order), beforeStart(order, reader));
     }
 
-    private Subject of(Order order, Rollout rollout, Function<String, VisibleTarget> reader) {
+    Subject beforeStart(Order order, Function<String, VisibleTarget> reader) {
+        return of("", order, Rollout.ofOrder(order), reader);
+    }
+
+    private Subject of(String instance, Order order, Rollout rollout, Function<String, VisibleTarget> reader) {
         SortedMap<Long, Map<TargetId, Revision>> made = new TreeMap<>();
         rollout.made().forEach(index -> made.put(index, revisions(index)));
         Set<String> updated = rollout.updated().stream()
@@ -95,6 +105,9 @@ final class Subjects {
                 .orElse(order.policy() == null || order.policy().isNull() ? MissingNode.getInstance() : order.policy());
         var poll = new OnTargets.Poll(
                 kernel,
+                backends,
+                instance,
+                supersessions.of(instance),
                 order,
                 rollout,
                 new Policy(policy).withWaves(),
@@ -131,12 +144,15 @@ final class Subjects {
     /** Removes the records of instances that are gone, and the values of those that have ended. */
     void cleanUp(List<Instance> all) {
         lists.retain(all.stream().flatMap(instance -> Stream.of(instance.state().context(), Progress.memo(instance))));
-        orders.retain(all.stream().map(Instance::id).collect(Collectors.toSet()));
+        Set<String> ids = all.stream().map(Instance::id).collect(Collectors.toSet());
+        orders.retain(ids);
+        supersessions.retain(ids);
         Set<String> ended = all.stream()
                 .filter(instance -> instance.ended() != null)
                 .map(Instance::id)
                 .collect(Collectors.toSet());
         for (String id : Sets.difference(ended, cleaned)) {
+            supersessions.unwatch(id);
             orders.find(id).ifPresent(order -> orders.put(id, order.withoutValues(), false));
         }
         cleaned = ended;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.CommitPorts;
 import dev.trimtab.core.transaction.EffectSource;
@@ -43,9 +44,8 @@ final class HiddenEffectsTest {
         }
 
         @Override
-        public List<DestructiveEffect> ofChange(
-                TargetSnapshot before, TargetSnapshot after, boolean isUndo, boolean isUnconfirmed) {
-            return ofRemoval(before, isUnconfirmed);
+        public List<DestructiveEffect> ofChange(TargetSnapshot before, TargetSnapshot after, Lineage lineage) {
+            return ofRemoval(before, lineage.isTimed());
         }
 
         @Override

@@ -57,6 +57,12 @@ final class GnmiInspection implements Inspection, Systems {
         return features.getObserve() ? differences(Purpose.PURPOSE_CORRECTIONS, "") : List.of();
     }
 
+    @Override
+    public List<Difference> revocations(String configuration)
+            throws BackendRefusedException, BackendUnavailableException {
+        return features.getObserve() ? differences(Purpose.PURPOSE_REVOCATIONS, configuration) : List.of();
+    }
+
     private List<Difference> differences(Purpose purpose, String configuration)
             throws BackendRefusedException, BackendUnavailableException {
         return ask(purpose, configuration).getDifferencesList().stream()

@@ -18,12 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Values that an adapter does not send, or that a system enforces otherwise. */
 public record EffectAlarms(Targets targets, Backends backends) implements AlarmSource {
     private static final AlarmType NOT_IN_EFFECT = new AlarmType(
             "not-in-effect",
             "Change or delete the values that the backend's page lists. Close the alarm if they are meant so.");
+    private static final AlarmType AWAITS_ATTACH = new AlarmType(
+            "awaits-attach",
+            "The configuration needs no change. Have the devices attach again, for example by a restart, and close this alarm.");
 
     @Override
     public String name() {
@@ -32,7 +36,7 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
 
     @Override
     public List<AlarmType> types() {
-        return List.of(NOT_IN_EFFECT);
+        return List.of(NOT_IN_EFFECT, AWAITS_ATTACH);
     }
 
     @Override
@@ -47,19 +51,11 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
             List<Remark> remarks = backends.notInEffect(target).orElse(List.of());
 
             // What is refused has an alarm of its own. A reason names no values, and so tells no reader too much.
-            List<String> reasons = remarks.stream()
+            remarks.stream()
                     .filter(one -> !one.status().equals("refused"))
-                    .map(Remark::reason)
-                    .toList();
-            if (!reasons.isEmpty()) {
-                String text = reasons.size() == 1
-                        ? "A value of " + target + " is not in effect as it is written. "
-                        : reasons.size() + " values of " + target
-                                + " are not in effect as they are written. The first: ";
-                findings.raise(
-                        new Finding(NOT_IN_EFFECT.at(Resource.of(target)), Severity.WARNING, text + reasons.getFirst())
-                                .mendedAt(BackendAlarms.page(target)));
-            } else if (backends.notInEffect(target).isEmpty()) {
+                    .collect(Collectors.groupingBy(one -> one.awaitsAttach() ? AWAITS_ATTACH : NOT_IN_EFFECT))
+                    .forEach((type, some) -> findings.raise(finding(type, target, some)));
+            if (backends.notInEffect(target).isEmpty()) {
                 unknown.add(target);
             }
         }
@@ -69,5 +65,16 @@ public record EffectAlarms(Targets targets, Backends backends) implements AlarmS
                         .contains(states.get()
                                 .getOrDefault(id.target().value(), DataNode.MISSING)
                                 .text("sync")));
+    }
+
+    private static Finding finding(AlarmType type, TargetId target, List<Remark> remarks) {
+        String text = remarks.size() == 1
+                ? "A value of " + target + " is not in effect as it is written. "
+                : remarks.size() + " values of " + target + " are not in effect as they are written. The first: ";
+        return new Finding(
+                        type.at(Resource.of(target)),
+                        Severity.WARNING,
+                        text + remarks.getFirst().reason())
+                .mendedAt(BackendAlarms.page(target));
     }
 }

@@ -2,6 +2,7 @@ package dev.trimtab.feature.alarms.source;
 
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -41,6 +42,12 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
     private static final AlarmType UNDO =
             new AlarmType("undo-failed", "Remove the cause and cancel the commit, or confirm it to keep its change.");
 
+    private static final AlarmType PAUSED =
+            new AlarmType("workflow-paused", "Remove the cause and resume it, or cancel it.");
+    private static final AlarmType RESTORED = new AlarmType(
+            "restore-not-reviewed",
+            "Go through 'trimtab restore-report', or its page in the portal, and acknowledge it.");
+
     private static final Path SYSTEM = Path.parse("/system");
     private static final int NEAR_PERCENT = 80;
     private static final int DISK_NEAR_PERCENT = 90;
@@ -65,7 +72,16 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
 
     @Override
     public List<AlarmType> types() {
-        return List.of(BACKUP, MEMORY, DISK, PLUGIN, UNDO, AlarmType.CONTROLLER_FAILING, AlarmType.WORKFLOW_FAILED);
+        return List.of(
+                BACKUP,
+                MEMORY,
+                DISK,
+                PLUGIN,
+                UNDO,
+                PAUSED,
+                RESTORED,
+                AlarmType.CONTROLLER_FAILING,
+                AlarmType.WORKFLOW_FAILED);
     }
 
     @Override
@@ -78,6 +94,13 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
         controllers(findings);
         workflows(findings);
         undos(findings);
+        LastRestore.of(kernel.store())
+                .filter(last -> last.acknowledgedBy().isEmpty())
+                .ifPresent(_ -> findings.raise(new Finding(
+                                RESTORED.at(Resource.SERVER),
+                                Severity.MAJOR,
+                                "The server was restored, and nobody has checked who has access again and what is paused")
+                        .mendedAt("/restore-report")));
     }
 
     private static void backups(DataNode backups, Findings findings) {
@@ -169,7 +192,14 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
 
     private void workflows(Findings findings) {
         for (var instance : workflows.unfinished()) {
-            if (instance.state().status() == State.Status.FAILED) {
+            var pause = instance.pause();
+            if (pause != null && pause.isByServer() && !instance.isPausedByRestore()) {
+                findings.raise(new Finding(
+                                PAUSED.at(instance.resource(), instance.id()),
+                                Severity.MINOR,
+                                "The workflow " + instance.workflow() + " waits for a person: " + pause.reason())
+                        .mendedAt("/workflows/" + instance.id()));
+            } else if (instance.state().status() == State.Status.FAILED) {
                 findings.raise(new Finding(
                                 AlarmType.WORKFLOW_FAILED.at(instance.resource(), instance.id()),
                                 Severity.MINOR,
@@ -183,12 +213,17 @@ public record ServerAlarms(Kernel kernel, Supervisor supervisor, Workflows workf
     /** The cause may name any target, so the text leaves it out. */
     private void undos(Findings findings) {
         for (PendingCommit commit : kernel.transactions().confirmedCommits().failedUndos()) {
+            if (commit.cause() == PendingCommit.Cause.RESTORE) {
+                continue;
+            }
             TargetId first = commit.targets().stream()
                     .filter(target -> kernel.targets().findLoaded(target).isPresent())
                     .findFirst()
                     .orElse(TargetId.SYSTEM);
             String text = "Commit '" + commit.id() + "' of " + commit.author()
-                    + " was not confirmed, and could not be undone. Its change stays, and its locks have ended";
+                    + (commit.cause() == PendingCommit.Cause.REFUSAL
+                            ? " was refused by a backend, and could not be undone. Its change stays"
+                            : " was not confirmed, and could not be undone. Its change stays, and its locks have ended");
             findings.raise(new Finding(UNDO.at(Resource.of(first), commit.id()), Severity.MAJOR, text)
                     .mendedAt("/history/" + commit.transaction()));
         }

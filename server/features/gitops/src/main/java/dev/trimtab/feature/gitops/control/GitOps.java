@@ -10,6 +10,7 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.history.VisibleChanges;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import dev.trimtab.core.runtime.controller.Supervised;
@@ -22,6 +23,7 @@ import dev.trimtab.feature.gitops.authority.GitOwners;
 import dev.trimtab.feature.gitops.authority.GitProtection;
 import dev.trimtab.feature.gitops.authority.RepositoryValidation;
 import dev.trimtab.feature.gitops.authority.StopRecords;
+import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.latch.Observer;
 import dev.trimtab.feature.gitops.plan.Exporter;
 import dev.trimtab.feature.gitops.plan.Planner;
@@ -263,11 +265,17 @@ public final class GitOps implements AutoCloseable {
     }
 
     /** Has a target that is not restored sent to its backends and written back, as it is now. */
-    public void release(Principal principal, TargetId target) {
-        var _ = reads.read(principal, Action.READ, target);
+    public void release(Principal principal, TargetId target, boolean mayBeEmpty) {
+        VisibleTarget present = reads.read(principal, Action.READ, target);
         requireAdministrator(principal, "release a target");
         if (services.unrestored().reason(target).isEmpty()) {
             throw new Failure.FailedPrecondition("target " + target + " does not wait for a release").asException();
+        }
+        if (!mayBeEmpty && LiveFiles.of(present.view().snapshot()).isEmpty()) {
+            throw new Failure.FailedPrecondition(
+                            "target " + target
+                                    + " is empty, so its backends and its repository would lose its configuration. Apply that first, or give --empty")
+                    .asException();
         }
         services.unrestored().release(target);
         services.authorities().of(target).repository().ifPresent(repository -> {

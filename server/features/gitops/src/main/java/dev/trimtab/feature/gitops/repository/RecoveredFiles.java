@@ -1,6 +1,8 @@
 package dev.trimtab.feature.gitops.repository;
 
 import dev.trimtab.adapter.git.GitSettings;
+import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.document.ConfigFiles;
 import dev.trimtab.feature.gitops.files.FileException;
@@ -34,6 +36,21 @@ final class RecoveredFiles {
         this.git = git;
         this.given = given;
         folders = TargetFolder.byTarget(given.checkout().all());
+    }
+
+    /** Checks the given commit with the keys that the restored settings name for its repository. */
+    void requireSignature(Repositories repositories) throws BackendException {
+        try {
+            for (RepositorySettings own : repositories.all()) {
+                if (isGiven(own) || repositories.of(TargetId.SYSTEM).equals(Optional.of(own))) {
+                    var _ = given.signedFor(own);
+                }
+            }
+        } catch (BackendRefusedException e) {
+            throw new BackendRefusedException(
+                    e.reason()
+                            + ". Trimtab does not sign what it writes back. If you have checked this commit, name it with --commit");
+        }
     }
 
     /** Finds the files of a target in the repository that the restored settings name for it. */

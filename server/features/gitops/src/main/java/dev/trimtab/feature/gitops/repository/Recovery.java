@@ -5,6 +5,7 @@ import dev.trimtab.access.ownership.Owner;
 import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.adapter.kit.BackendRefusedException;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -12,6 +13,8 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.log.RecordChange;
+import dev.trimtab.core.log.Table;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.port.resume.UnfinishedWork;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.TargetSnapshot;
@@ -29,6 +32,7 @@ import dev.trimtab.feature.gitops.settings.Repositories;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.diff.Nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +52,15 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
     /** The parts of {@code system} that an empty server may have: those of its plugins, and the login of the repository. */
     private static final Set<String> PREPARED = Set.of("models", "credentials");
 
+    private static final String BEING_RECOVERED = "its recovery has not finished";
+
     /**
      * What to restore.
      *
      * @param accounts the names of the accounts that the server has
      * @param strangers those of them that must get no restored binding
+     * @param holds whether backends are compared first, and all that acts by itself is paused
+     * @param commit that the branch must be at, and that then needs no signature; empty for any
      * @param allocatesAgain whether instances get new values for the allocated leaves that their files lack
      */
     public record Request(
@@ -60,7 +68,9 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
             List<Sealed.Key> keys,
             Set<String> accounts,
             Set<String> strangers,
-            boolean allocatesAgain) {}
+            boolean allocatesAgain,
+            boolean holds,
+            String commit) {}
 
     /**
      * What was restored.
@@ -85,7 +95,12 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
         requireEmpty();
         SealingKeys keys = services.keys().with(request.keys());
         try (var sources = new RecoverySources(services, keys)) {
-            RecoverySources.Read given = sources.read(request.git(), List.of());
+            RecoverySources.Read given = sources.read(request.git());
+            if (!request.commit().isEmpty()
+                    && !request.commit().equals(given.checkout().commit())) {
+                throw new BackendRefusedException("the newest commit of the branch is "
+                        + given.checkout().commit() + ", and not " + request.commit());
+            }
             if (given.checkout().hasFiles(TargetId.SYSTEM)) {
                 requireEmptySystem();
             }
@@ -130,12 +145,15 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                 .asException();
     }
 
-    private Result restore(
-            Principal principal, Request request, SealingKeys keys, Checkout given, RecoveredFiles files) {
+    private Result restore(Principal principal, Request request, SealingKeys keys, Checkout given, RecoveredFiles files)
+            throws BackendException {
         var restorer = Authority.git(principal.subject(), principal.groups()).from(principal.origin());
         SortedMap<TargetId, TargetSnapshot> targets = afterSystem(restorer, planner.with(keys), given);
         TargetSnapshot system = Objects.requireNonNull(targets.remove(TargetId.SYSTEM));
         Repositories repositories = services.authorities().repositories(system.root());
+        if (request.commit().isEmpty()) {
+            files.requireSignature(repositories);
+        }
         targets.keySet().stream()
                 .filter(target -> services.targets().find(target).isEmpty()
                         || repositories.of(target).isPresent())
@@ -145,6 +163,13 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
         orphans.removeAll(request.accounts());
         List<RecordChange> records = new ArrayList<>(keys.changes());
         records.add(bindings.recording(orphans));
+        records.add(LastRestore.table(services.store())
+                .change(Table.ONLY, report(request, system, services.store().lastIndex())));
+        Set<TargetId> held = request.holds() ? targets.keySet() : Set.of();
+        // A target that was added by hand has a running backend, which must stop before the commit.
+        held.stream()
+                .filter(target -> services.targets().find(target).isPresent() && files.isRestored(target))
+                .forEach(target -> services.unrestored().mark(target, BEING_RECOVERED));
         String comment = "Recover from " + request.git().repository() + "\n\nCommit: " + given.commit();
         while (true) {
             try {
@@ -154,11 +179,16 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                 files.unrestored()
                         .forEach((target, reason) ->
                                 all.add(services.unrestored().marking(target, reason)));
+                held.stream()
+                        .filter(files::isRestored)
+                        .forEach(target -> all.add(services.unrestored().marking(target, BEING_RECOVERED)));
                 CommitResult result = commit(restorer, plan, comment, all, request.allocatesAgain());
+                LastRestore.table(services.store()).put(Table.ONLY, report(request, system, result.index()));
+                services.unrestored().hold(held);
                 return new Result(
                         given.commit(),
                         result,
-                        goOn(principal, files),
+                        goOn(principal, files, request.holds()),
                         files.unrestored(),
                         notInGit(orphans, repositories));
             } catch (FileException e) {
@@ -167,6 +197,18 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                 }
             }
         }
+    }
+
+    private LastRestore report(Request request, TargetSnapshot system, long transaction) {
+        return new LastRestore(
+                services.clock().instant(),
+                true,
+                request.holds(),
+                transaction + 1,
+                LastRestore.Work.configured(section -> request.holds()
+                        && !Nodes.at(system, Path.parse("/system").child(section))
+                                .isEmpty()),
+                "");
     }
 
     /** All targets as they are once {@code system} is restored. */
@@ -206,13 +248,13 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
     }
 
     /** Lets the backends of the restored targets and their rollouts go on, and gives a sentence for each rollout. */
-    private List<String> goOn(Principal principal, RecoveredFiles files) {
+    private List<String> goOn(Principal principal, RecoveredFiles files, boolean holds) {
         files.unrestored().keySet().forEach(services.unrestored()::marked);
         services.unrestored().all().keySet().stream()
                 .filter(files::isRestored)
                 .forEach(services.unrestored()::restored);
         return files.rollouts().stream()
-                .map(rollout -> rollout.resume(principal))
+                .map(rollout -> rollout.resume(principal, holds))
                 .toList();
     }
 
@@ -223,8 +265,7 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                         ? ""
                         : ". Bindings name " + RestoredBindings.some(orphans)
                                 + "; a new account with such a name needs --inherit-bindings"));
-        missing.add(
-                "the deadline of an unconfirmed commit: if its change was written back, it stays and is not undone");
+        missing.add("a commit that was not confirmed yet, and what was committed after it");
         missing.add("history, audit log, change sets, approval requests, overrides, adapters' ledgers, and running"
                 + " workflows other than rollouts");
         repositories.all().stream()

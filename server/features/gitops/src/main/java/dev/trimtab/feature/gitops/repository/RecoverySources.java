@@ -31,7 +31,19 @@ final class RecoverySources implements AutoCloseable {
     sealed interface Source {}
 
     /** Its newest commit, and the rollouts that were under way. */
-    record Read(Checkout checkout, List<UnfinishedWork.Item> rollouts) implements Source {}
+    record Read(Remote remote, Checkout checkout, List<UnfinishedWork.Item> rollouts) implements Source {
+        /** Refuses the commit unless one of a repository's keys has signed it, if it has any. */
+        Read signedFor(RepositorySettings repository) throws BackendException {
+            RepositorySettings.Follow follow = repository.follow();
+            Optional<String> problem = follow == null || follow.signingKeys().isEmpty()
+                    ? Optional.empty()
+                    : remote.signatureProblem(checkout.commit(), follow.signingKeys());
+            if (problem.isPresent()) {
+                throw new BackendRefusedException("commit " + checkout.commit() + ": " + problem.get());
+            }
+            return this;
+        }
+    }
 
     /** Why it cannot be used. */
     record Unread(String reason) implements Source {}
@@ -42,31 +54,23 @@ final class RecoverySources implements AutoCloseable {
         clones = services.clones().resolve("recovery-" + UUID.randomUUID());
     }
 
-    /**
-     * Reads the newest commit of a branch.
-     *
-     * @param signingKeys one of which must have signed it; empty if it need not be signed
-     */
-    Read read(GitSettings git, List<String> signingKeys) throws BackendException {
+    /** Reads the newest commit of a branch. */
+    Read read(GitSettings git) throws BackendException {
         Remote remote = services.open(git, git.credentials(), clones.resolve(Integer.toString(remotes.size())));
         remotes.add(remote);
         String head = remote.fetch()
                 .orElseThrow(() -> new BackendRefusedException("the repository has no branch " + git.branch()));
-        Optional<String> problem =
-                signingKeys.isEmpty() ? Optional.empty() : remote.signatureProblem(head, signingKeys);
-        if (problem.isPresent()) {
-            throw new BackendRefusedException("commit " + head + ": " + problem.get());
-        }
+
         var checkout = new Checkout(remote, keys, head);
-        return new Read(checkout, services.rollouts().read(checkout.all().get(RolloutProgress.FILE)));
+        return new Read(
+                remote, checkout, services.rollouts().read(checkout.all().get(RolloutProgress.FILE)));
     }
 
     /** A repository that {@code system} names; it is fetched once. */
     Source of(RepositorySettings repository) {
         return others.computeIfAbsent(repository.name(), _ -> {
-            RepositorySettings.Follow follow = repository.follow();
             try {
-                return read(repository.git(), follow == null ? List.of() : follow.signingKeys());
+                return read(repository.git()).signedFor(repository);
             } catch (BackendException | FileException | IllegalArgumentException e) {
                 return new Unread("the repository " + repository.name() + " cannot be read: " + e.getMessage());
             }

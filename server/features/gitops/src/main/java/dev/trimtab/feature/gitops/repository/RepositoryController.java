@@ -5,6 +5,7 @@ import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
@@ -37,6 +38,7 @@ public final class RepositoryController implements Controller {
     private static final Duration TICK = Duration.ofSeconds(1);
 
     private static final int LOST_RACES_MAX = 10;
+    private static final String PAUSED = "paused since the restore, until 'trimtab restore-report resume git'";
 
     private final Services services;
     private final RepositorySettings repository;
@@ -116,7 +118,10 @@ public final class RepositoryController implements Controller {
         while (!context.isStopping()) {
             CompletableFuture<Void> asked = requested.getAndSet(null);
             try {
-                if (hasWork() || asked != null) {
+                boolean wasPaused = error.equals(PAUSED);
+                if (LastRestore.pauses(services.store(), LastRestore.Work.GIT)) {
+                    error = PAUSED;
+                } else if (hasWork() || asked != null || wasPaused) {
                     attempt(asked != null);
                 }
                 context.succeeded();

@@ -33,6 +33,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -90,7 +91,7 @@ final class Writer {
 
     /** Whether a transaction waits; asks no remote. A change of {@code system} may add or remove a target. */
     boolean hasWork() {
-        for (long last = services.transactions().shown(); scanned < last; ) {
+        for (long last = lastConfirmed(); scanned < last; ) {
             List<CommittedTransaction> next = services.store().read(scanned + 1, READ_MAX);
             if (next.isEmpty()
                     || next.getFirst().index() > services.store().indexes().next(scanned)
@@ -105,6 +106,20 @@ final class Writer {
         return false;
     }
 
+    /** A commit that may still be undone is not written, nor what follows it: a recovery would keep it for good. */
+    private long lastConfirmed() {
+        long shown = services.transactions().shown();
+        return firstUnconfirmed()
+                .map(first -> Math.min(shown, services.store().indexes().previous(first)))
+                .orElse(shown);
+    }
+
+    private Optional<Long> firstUnconfirmed() {
+        return services.transactions()
+                .confirmedCommits()
+                .firstLocking(target -> target.equals(TargetId.SYSTEM) || services.isIn(repository, target));
+    }
+
     /** Adds commits to a checkout, and gives the transaction up to which it has everything. */
     long write(Position position, Checkout checkout) throws BackendException {
         skipped.keySet().stream()
@@ -112,7 +127,7 @@ final class Writer {
                 .forEach(repairs::add);
         skipped.clear();
         compared.clear();
-        long last = services.transactions().shown();
+        long last = Math.max(position.written, lastConfirmed());
         long written = position.written < 0 ? -1 : Math.max(position.written, Math.min(scanned, last));
         boolean hasLog = written >= 0
                 && written >= services.store().lastDeleted()
@@ -126,7 +141,9 @@ final class Writer {
             }
         }
         write(position, checkout, repairs, last);
-        removeTargets(position, checkout);
+        if (firstUnconfirmed().isEmpty()) {
+            removeTargets(position, checkout);
+        }
         checkout.commit(new Remote.Note(
                 null,
                 services.clock().instant(),
@@ -158,7 +175,11 @@ final class Writer {
             }
         }
         if (count > SINGLE_COMMITS_MAX) {
-            write(position, checkout, changed, Long.MAX_VALUE); // going back would take long under load
+            write(
+                    position,
+                    checkout,
+                    changed,
+                    firstUnconfirmed().isPresent() ? last : Long.MAX_VALUE); // going back would take long under load
             checkout.commit(batch(first, count, authors, last));
             return;
         }

@@ -57,11 +57,16 @@ public record RecoveryResource(GitOps gitOps, People people) {
                         .map(Account::name)
                         .filter(name -> !name.equals(principal.subject()))
                         .collect(Collectors.toSet()),
-                body.allocateAgainOr(false));
+                body.allocateAgainOr(false),
+                body.holdOr(false),
+                body.commitOr(""));
     }
 
     public void release(Call<?> call) {
-        gitOps.release(call.principal(), PlanResource.target(call.param("target")));
+        gitOps.release(
+                call.principal(),
+                PlanResource.target(call.param("target")),
+                call.query().truth("empty", false));
     }
 
     static List<UnrestoredTargetDto> dto(Map<TargetId, String> unrestored) {

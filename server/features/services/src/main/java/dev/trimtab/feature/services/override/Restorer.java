@@ -12,6 +12,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetLockedException;
+import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -74,7 +75,9 @@ public final class Restorer implements AlarmSource {
     private void poll() {
         Set<TargetId> targets = catalogs.in(kernel.targets()).byTarget().keySet();
         retries.keySet().retainAll(targets);
-        targets.forEach(this::attempt);
+        if (!LastRestore.pauses(kernel.store(), LastRestore.Work.OVERRIDES)) {
+            targets.forEach(this::attempt);
+        }
         hasPolled = true;
     }
 

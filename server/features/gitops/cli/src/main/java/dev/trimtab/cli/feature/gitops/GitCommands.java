@@ -47,11 +47,10 @@ public final class GitCommands implements FeatureCommands {
         sync(git.verb(
                 "sync",
                 "Fetches, applies and writes back now. The exit code is 1 if the repository has an error afterwards."));
-        release(
-                git.verb(
-                        "release",
-                        "Resumes delivery and write-back for a target that a recovery did not restore. For administrators only.",
-                        "Its backends and its repository get its current configuration. If the target is still empty, they lose their copy of its configuration."));
+        release(git.verb(
+                "release",
+                "Resumes delivery and write-back for a target that a recovery did not restore. For administrators only.",
+                "Its backends and its repository get its current configuration."));
         KeyCommand.declare(
                 git.verb("key", "Prints the public key for sealing secrets; saves or replaces the sealing key."));
     }
@@ -69,6 +68,8 @@ public final class GitCommands implements FeatureCommands {
 
     private static void release(Declaration release) {
         var target = release.argument("TARGET", "the target");
+        var empty = release.flag(
+                "--empty", "allows an empty target: its backends and its repository lose its configuration");
         var yes = release.flag("-y, --yes", "does not ask at a terminal");
         Terminal terminal = release.terminal();
         release.runs(api -> {
@@ -78,7 +79,9 @@ public final class GitCommands implements FeatureCommands {
                 terminal.err().println("trimtab: nothing was changed");
                 return ExitCode.REFUSED;
             }
-            Call.of(GitopsApi.RELEASE_TARGET, target.get()).json(api);
+            Call.of(GitopsApi.RELEASE_TARGET, target.get())
+                    .filter("empty", empty.get() ? "true" : "")
+                    .json(api);
             terminal.out().println("released " + target.get());
             return ExitCode.OK;
         });
@@ -97,8 +100,23 @@ public final class GitCommands implements FeatureCommands {
                 recover.flag("--inherit-bindings", "gives existing accounts the restored bindings that name them");
         var allocates = recover.flag(
                 "--allocate-again", "allocates new values for service instances whose files lack an allocated leaf");
+        var commit = recover.option(
+                "--commit ID", "the whole id of the newest commit, which you have checked; it then needs no signature");
+        var way = recover.oneOf(
+                "--hold",
+                "sends nothing to a backend that differs, and pauses all that acts by itself, until you decide; the default at a terminal",
+                "--no-hold",
+                "sends the repository's configuration to every backend");
         recover.prints(
                 _ -> {
+                    boolean holds = way.get().isEmpty()
+                            ? recover.terminal().isInteractive()
+                            : way.get().equals("--hold");
+                    if (way.get().isEmpty() && !holds) {
+                        recover.terminal()
+                                .warn(
+                                        "every backend gets the repository's configuration at once; give --hold, or --no-hold if you want that");
+                    }
                     RecoveryRequestDto body = new RecoveryRequestDto(url.get())
                             .withBranch(branch.get())
                             .withFolder(folder.get())
@@ -108,7 +126,9 @@ public final class GitCommands implements FeatureCommands {
                                             ? recover.terminal().text(key.get().get())
                                             : null)
                             .withInheritBindings(inherits.get() ? true : null)
-                            .withAllocateAgain(allocates.get() ? true : null);
+                            .withAllocateAgain(allocates.get() ? true : null)
+                            .withHold(holds ? true : null)
+                            .withCommit(commit.get().isEmpty() ? null : commit.get());
                     return Call.of(GitopsApi.RECOVER).body(body).longerBy(SavedPlan.LARGE);
                 },
                 GitText::recovery);

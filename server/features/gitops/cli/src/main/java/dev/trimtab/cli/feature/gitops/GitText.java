@@ -71,6 +71,7 @@ final class GitText {
         return unrestored(lines.addEach("{}", result.rollouts()), result.unrestoredOrEmpty())
                 .addIf(!result.notInGitOrEmpty().isEmpty(), "not in Git, so it does not come back:")
                 .addEach("  {}", result.notInGitOrEmpty())
+                .add("now go through 'trimtab restore-report'")
                 .toList();
     }
 

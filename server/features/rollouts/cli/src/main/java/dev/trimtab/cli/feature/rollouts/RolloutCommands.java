@@ -11,6 +11,9 @@ import dev.trimtab.cli.grammar.Job;
 import dev.trimtab.cli.grammar.Names;
 import dev.trimtab.cli.grammar.RolloutOption;
 import dev.trimtab.cli.grammar.TopCommand;
+import dev.trimtab.cli.text.ChangeText;
+import dev.trimtab.cli.text.Lines;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.client.ApiClient;
 import dev.trimtab.client.ApiRequest;
 import dev.trimtab.client.WrongInputException;
@@ -18,6 +21,7 @@ import dev.trimtab.contract.rollouts.NewRolloutDto;
 import dev.trimtab.contract.rollouts.NewTemplateRolloutDto;
 import dev.trimtab.contract.rollouts.RolloutAbortDto;
 import dev.trimtab.contract.rollouts.RolloutDto;
+import dev.trimtab.contract.rollouts.RolloutPreviewDto;
 import dev.trimtab.contract.rollouts.RolloutsApi;
 import dev.trimtab.contract.targets.TargetsApi;
 import dev.trimtab.contract.workflows.ReasonDto;
@@ -37,6 +41,18 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
     }
 
     @Override
+    public List<String> preview(ApiClient api, JsonNode body, String policy) {
+        RolloutPreviewDto plan = Call.of(RolloutsApi.PREVIEW_CHANGE_ROLLOUT)
+                .rawBody(body)
+                .filter("policy", policy)
+                .longerBy(PlannedChange.MANY_TARGETS)
+                .send(api);
+        var lines = new Lines();
+        plan.waves().forEach(wave -> lines.add("wave {}: {}", wave.name(), ChangeText.names(wave.targets())));
+        return lines.addEach("warning: {}", plan.warnings()).toList();
+    }
+
+    @Override
     public int template(ApiClient api, String service, String template, RolloutOption.Wanted wanted) {
         return start(
                 api,
@@ -48,11 +64,11 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         ApiRequest request = call.filter("policy", wanted.policy())
                 .longerBy(PlannedChange.MANY_TARGETS)
                 .request();
-        return print(
-                api,
-                new Call<>(call.endpoint(), wanted.options().identified(request)),
-                wanted.output(),
-                !wanted.detaches());
+        JsonNode started = new Call<>(call.endpoint(), wanted.options().identified(request)).json(api);
+        RolloutDto.of(started)
+                .warningsOrEmpty()
+                .forEach(warning -> wanted.terminal().warn(Plain.of(warning)));
+        return print(api, started, wanted.output(), !wanted.detaches());
     }
 
     @Override
@@ -90,7 +106,8 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         show.verb.spec().aliases("status");
         show.sends(id -> Call.of(RolloutsApi.GET_ROLLOUT, id));
 
-        var pause = new Action(rollouts.verb("pause", "Pauses a rollout. It changes nothing until you resume it."));
+        var pause = new Action(rollouts.verb(
+                "pause", "Pauses a rollout. It changes nothing until you resume it, but a rollback timer runs on."));
         var whyPaused = pause.reason();
         pause.sends(id -> Call.of(RolloutsApi.PAUSE_ROLLOUT, id).body(new ReasonDto(whyPaused.get())));
 
@@ -149,10 +166,14 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
     }
 
     private static int print(ApiClient api, Call<?, RolloutDto> call, OutputOptions output, boolean follows) {
+        return print(api, call.json(api), output, follows);
+    }
+
+    private static int print(ApiClient api, JsonNode rollout, OutputOptions output, boolean follows) {
         if (follows) {
-            return new RolloutFollower(api, output).follow(call.json(api));
+            return new RolloutFollower(api, output).follow(rollout);
         }
-        output.print(api, call, RolloutText::details);
+        output.print(rollout, () -> RolloutText.details(RolloutDto.of(rollout)));
         return ExitCode.OK;
     }
 

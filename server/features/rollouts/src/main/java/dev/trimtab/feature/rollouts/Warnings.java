@@ -1,0 +1,34 @@
+package dev.trimtab.feature.rollouts;
+
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.target.Selector;
+import dev.trimtab.model.TargetId;
+import dev.trimtab.southbound.Backends;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What its author should know of a rollout before it starts. */
+record Warnings(ReadService reads, Backends backends) {
+    List<String> of(Principal author, Order order, Subject subject) {
+        List<String> all = new ArrayList<>();
+        subject.policy().waves().stream()
+                .filter(wave -> !wave.group().isEmpty())
+                .forEach(wave -> all.addAll(reads.warnings(author, Selector.parse(wave.group()))));
+        subject.policy().confirmWithin().ifPresent(within -> {
+            List<String> untimed = order.places().keySet().stream()
+                    .filter(name ->
+                            backends.drives(new TargetId(name)) && !backends.hasRollbackTimers(new TargetId(name)))
+                    .toList();
+            if (!untimed.isEmpty()) {
+                all.add("no rollback timer is known at " + HealthCheck.names(untimed)
+                        + ": if the change cuts one off, it does not come back by itself");
+            }
+            all.add("each wave locks its targets, here and at NETCONF devices, for up to " + within.toSeconds()
+                    + " s. If the rollout is paused or no server leads for that long, the wave is undone");
+            all.add(
+                    "at a restart or a failover, devices with a timer undo an unconfirmed wave at once, and get it again while time is left");
+        });
+        return all;
+    }
+}
