@@ -44,7 +44,8 @@ import { refresh } from '../../ui/refresh';
             @else { <p class="soft">{{ backend.message }}</p> }
           </section>
         } @empty { <p>Every backend is in sync.</p> }
-        @if (attempt.failure(); as error) { <tt-problem [error]="error" /> }
+        <p class="soft">What was added to a backend later, such as a SIM card, may not be listed. An import manages it again.</p>
+@if (attempt.failure(); as error) { <tt-problem [error]="error" /> }
         @if (one.acknowledgedBy) { <p class="soft">Acknowledged by {{ one.acknowledgedBy }}.</p> }
         @else { <p><button type="button" class="button main" [disabled]="attempt.isBusy()" (click)="acknowledge()">I have gone through this</button></p> }
         </div>

@@ -250,6 +250,7 @@ components:
             reason: {type: string}
             since: {type: string, format: date-time}
         waves: {type: array, items: {$ref: '#/components/schemas/RolloutWave'}, description: Not in a list of rollouts.}
+        transactions: {type: array, items: {type: integer, format: int64}, description: 'Those of a change or a template, the oldest first. Not in a list of rollouts.'}
         warnings: {type: array, items: {type: string}, description: Only in the answer to the start of a change.}
     RolloutWave:
       type: object

@@ -69,7 +69,10 @@ final class RestoreReportCommand {
                             ? Lines.of("see 'trimtab drift {}'", one.target())
                             : TargetCommands.differences(drift, one.target()));
         }
-        lines.add("").addIf(!report.heldOr(false), "'trimtab audit' has the values that were overwritten at backends");
+        lines.add("")
+                .add(
+                        "What was added to a backend later, such as a SIM card, may not be listed; 'trimtab import' manages it again.")
+                .addIf(!report.heldOr(false), "'trimtab audit' has the values that were overwritten at backends");
         return (report.acknowledgedBy() == null
                         ? lines.add("when you are done: trimtab restore-report acknowledge")
                         : lines.add("acknowledged by {}", report.acknowledgedBy()))

@@ -99,8 +99,8 @@ public final class PlannedChange {
         JsonNode answer = dryRun.body();
         var plan = ApiChangeDto.of(answer);
         ChangeOutput.warn(terminal, dryRun);
-        if (!plan.changed() && options.waits() && !options.dryRun()) {
-            return change.applyAsInt(plan); // the backends may not have it yet
+        if (!plan.changed() && (options.waits() || !plan.warningsOrEmpty().isEmpty()) && !options.dryRun()) {
+            return change.applyAsInt(plan); // the backends may not have it yet, or it supersedes a rollout
         }
         if (options.dryRun() || !plan.changed()) {
             return output.printPlan(answer);

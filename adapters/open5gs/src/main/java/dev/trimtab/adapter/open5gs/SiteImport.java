@@ -78,7 +78,7 @@ final class SiteImport {
                                 && (device == null
                                         || !groups.disables(
                                                 device.path("device-id").asText()))),
-                "it has service in the database, but not in the configuration; an import switches no card on");
+                "it has service in the database, but not in the configuration; an import switches no card on. To take it over, make the card active first");
         checkKeys(secrets, held.amf());
         checkSessions(
                 held.sessions(), device == null ? "" : device.path("device-id").asText());

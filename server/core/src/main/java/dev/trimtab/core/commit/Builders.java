@@ -60,10 +60,9 @@ final class Builders {
                 return reply(Reply.of(pending, new Attempt.Objected(objection.get())));
             }
             pending.parts().set(candidate.parts());
-            if (!pending.command().dryRun()
-                    && (candidate.changesAnything()
-                            || decision.records().stream()
-                                    .anyMatch(one -> one.value().isPresent()))) {
+            boolean onlySupersedes = !candidate.changesAnything()
+                    && decision.records().stream().anyMatch(one -> one.value().isPresent());
+            if (!pending.command().dryRun() && (candidate.changesAnything() || onlySupersedes)) {
                 pending.stopwatch().validated();
                 return Optional.of(Built.of(candidate, decision.records(), now));
             }
@@ -71,7 +70,13 @@ final class Builders {
                     pending,
                     new Attempt.Done(new CommitResult(0, now, candidate.changes())
                             .withObjections(decision.objections())
-                            .withNotices(candidate.notices()))));
+                            .withNotices(
+                                    onlySupersedes
+                                            ? candidate
+                                                    .notices()
+                                                    .withWarning(
+                                                            "no value changes, but this write supersedes a change that still waits")
+                                            : candidate.notices()))));
         } catch (UnansweredException e) {
             pending.result().complete(new Attempt.Unanswered(e.questions()));
             return Optional.empty();

@@ -254,13 +254,14 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 null);
     }
 
-    /** After a refusal, an object may be as the confirmed or as the refused configuration has it. Only what is neither is drift. */
+    /** An object may be as the confirmed or as the next configuration has it. Only what is neither is drift. */
     private List<Edit> drift(Goal goal) {
         TargetSnapshot confirmed = context.sent().confirmed().orElse(null);
         if (!goal.waiting().whole() || confirmed == null) {
             return List.of();
         }
-        if (!goal.known().hasRefused()) {
+        if (!goal.known().hasRefused()
+                && (goal.isRepeated(context) || goal.known().applied() != null)) {
             return differences(confirmed, goal.known().applied() == null);
         }
         Set<Path> notAsConfirmed =

@@ -128,6 +128,11 @@ public final class Reconciler {
         }
         TargetSnapshot intended = view.get().snapshot();
         report.intended(intended.revision());
+        if (hold.isAfterRestore()
+                && context.sent().snapshots().isEmpty()
+                && context.sent().sending(intended)) {
+            context.sent().keptPart(); // the lost server may have sent it, so what is deleted during the hold has to go
+        }
         if (!followSession()) {
             return 0;
         }

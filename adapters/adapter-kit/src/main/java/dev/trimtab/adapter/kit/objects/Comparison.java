@@ -70,6 +70,14 @@ record Comparison(SystemClient client) {
         List<JsonPointer> members = members(JsonPointer.empty(), object.body(), held)
                 .limit(MEMBERS_MAX)
                 .toList();
+        if (members.isEmpty()) {
+            members = held.propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(name -> !object.body().has(name))
+                    .map(JsonPointer.empty()::appendProperty)
+                    .limit(MEMBERS_MAX)
+                    .toList();
+        }
         if (members.isEmpty()
                 || members.stream()
                         .anyMatch(member ->

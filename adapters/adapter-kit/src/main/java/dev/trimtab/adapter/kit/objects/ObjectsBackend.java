@@ -87,6 +87,9 @@ public final class ObjectsBackend implements Backend {
     private final Storage storage;
     private final DriftPolicy drift;
 
+    /** The targets whose next change is a correction. */
+    private final Set<TargetId> correcting = ConcurrentHashMap.newKeySet();
+
     private final Map<TargetId, AdoptedObjects> adopted = new TreeMap<>();
     private volatile Consumer<TargetId> onStateChange = _ -> {};
     private final SystemsHealth health;
@@ -210,6 +213,7 @@ public final class ObjectsBackend implements Backend {
         }
         Translator translator = translator(target);
         Map<URI, SystemContent> wanted = translator.translate(configuration.json());
+        noteCorrection(target, wanted);
         Map<URI, Attempt> before = failed.remove(target);
         refused.remove(target);
         var change = new Change(target, wanted, ledgers.of(target), health, this::watched, info);
@@ -245,9 +249,20 @@ public final class ObjectsBackend implements Backend {
         configurations.put(target, configuration.json());
     }
 
+    private void noteCorrection(TargetId target, Map<URI, SystemContent> wanted) {
+        if (correcting.remove(target)
+                && wanted.values().stream().allMatch(part -> part.violations().isEmpty())) {
+            recoveries
+                    .getOrDefault(target, Map.of())
+                    .forEach((system, recovery) -> recovery.noteCorrection(key ->
+                            !wanted.getOrDefault(system, SystemContent.NOTHING).has(key)));
+        }
+    }
+
     private void assign(TargetId target, Configuration configuration, ChangeInfo info)
             throws BackendUnavailableException {
         Map<URI, SystemContent> wanted = translator(target).translate(configuration.json());
+        noteCorrection(target, wanted);
         deliveriesOf(target).accept(info.revision(), wanted, () -> {
             Set<URI> before = assigned.put(target, wanted.keySet());
             new Change(target, wanted, ledgers.of(target), health, this::watched, info)
@@ -350,6 +365,7 @@ public final class ObjectsBackend implements Backend {
     /** A system that cannot be read keeps its drift, and holds up no other. */
     @Override
     public void prepareCorrection(TargetId target) throws BackendException {
+        correcting.add(target);
         for (URI system : ledgers.of(target).presentSystems()) {
             try {
                 watched(system).system().compare(target);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +30,18 @@ final class Recovery {
     private final Map<ObjectKey, LedgerEntry> restored = new TreeMap<>();
 
     private volatile boolean followsUndo;
+    private volatile Predicate<ObjectKey> isRemoved = _ -> false;
 
     private Recovery() {}
 
     /** An undo came before the system could be asked. It concerns what is found later, too. */
     void noteUndo() {
         followsUndo = true;
+    }
+
+    /** Somebody has seen the differences and corrects them. The objects that they have removed are deleted, even if they were changed. */
+    void noteCorrection(Predicate<ObjectKey> removed) {
+        isRemoved = removed;
     }
 
     boolean followsUndo() {
@@ -67,7 +74,7 @@ final class Recovery {
     }
 
     /** What is believed of an entry from a backup; null if its object is missing, or has been changed since. */
-    private static @Nullable LedgerEntry verified(
+    private @Nullable LedgerEntry verified(
             ObjectKey key, LedgerEntry entry, @Nullable JsonNode present, SystemClient client) {
         if (!key.kind().isReadable()) {
             return entry.doubted();
@@ -77,6 +84,9 @@ final class Recovery {
                         .anyMatch(body -> body != null && client.isHeld(body, present));
         if (isAsWritten) {
             return entry;
+        }
+        if (present != null && entry.settled() != null && isRemoved.test(key)) {
+            return entry.with(Adoption.UNKNOWN);
         }
         boolean hasMoved = present != null && entry.identifier() != null && client.movesInPlace(key.kind());
         return hasMoved ? entry.doubted().with(Adoption.UNKNOWN) : null; // its name would not find it again
@@ -120,7 +130,7 @@ final class Recovery {
                 ledgers.recover(target, sent.getFirst(), false);
             } else {
                 sent.stream()
-                        .filter(object -> client.isHeld(object.body(), present))
+                        .filter(object -> isRemoved.test(key) || client.isHeld(object.body(), present))
                         .findFirst()
                         .ifPresent(object -> ledgers.recover(target, object, true));
             }

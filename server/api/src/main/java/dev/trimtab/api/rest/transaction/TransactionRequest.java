@@ -88,7 +88,9 @@ public record TransactionRequest(
                 isExpanded = true;
             }
         }
-        warnings.addAll(0, expansion.warnings());
+        if (expansion != null) {
+            warnings.addAll(0, expansion.warnings());
+        }
         var request = new TransactionRequest(
                 operations, mistakes, revisions(body.path("revisions")), comment(body), isExpanded, warnings);
         if (body.has("matched")

@@ -94,10 +94,9 @@ public final class WorkflowJson {
         }
         String reason = instance.pause() == null
                 ? reason(pending.effect())
-                : "somebody to resume it"
-                        + (instance.pause().isByServer()
-                                ? ": " + instance.pause().reason()
-                                : "");
+                : instance.pause().isByServer()
+                        ? "a person: " + instance.pause().reason()
+                        : "somebody to resume it";
         WorkflowWaitingDto waiting = new WorkflowWaitingDto(reason, pending.since())
                 .withUntil(pending.effect().until())
                 .withPaused(instance.pause() == null ? null : true);

@@ -51,7 +51,7 @@ record GitAlarms(GitOps gitOps, Supplier<Repositories> configured) implements Al
                 continue;
             }
             unread.remove(name);
-            if (state.has("last-error")) {
+            if (state.has("last-error") && !RepositoryController.isPaused(state)) {
                 String text = "The repository " + name + " has an error: "
                         + state.path("last-error").asText();
                 findings.raise(new Finding(ERROR.at(resource(name)), Severity.MAJOR, text)

@@ -239,7 +239,12 @@ public final class Progress {
         }
         if (live != null && live.hasChange() && status() != Status.ROLLED_BACK) {
             return switch (live.health()) {
-                case "unknown" -> Standing.ABSENT;
+                case "unknown" ->
+                    live.isOffline()
+                                    && instance.ended() == null
+                                    && !rollout.absent().contains(name)
+                            ? Standing.UNHEALTHY
+                            : Standing.ABSENT;
                 case "ready", "progressing" -> live.isReady() ? Standing.READY : Standing.UPDATING;
                 default -> Standing.UNHEALTHY;
             };

@@ -139,7 +139,13 @@ record RolloutResource(Rollouts rollouts, Orders orders, RestApi api) {
     }
 
     private RolloutDto whole(Call<?> call, Progress progress) {
-        return summary(progress).withWaves(each(rollouts.waves(call.principal(), progress), RolloutResource::wave));
+        return summary(progress)
+                .withTransactions(nullIfEmpty(rollouts.whole(progress)
+                        .rollout()
+                        .filter(one -> one.kind() != null)
+                        .map(Rollout::made)
+                        .orElse(List.of())))
+                .withWaves(each(rollouts.waves(call.principal(), progress), RolloutResource::wave));
     }
 
     private static RolloutDto summary(Progress progress) {

@@ -98,6 +98,7 @@ public final class RolloutSteps {
         return blocked(check)
                 .or(() -> alarmAtStart().map(reason -> await(check.memo(), reason)))
                 .or(() -> closedWindow().map(reason -> await(check.memo().put(RolloutAlarms.PLANNED, true), reason)))
+                .or(() -> lost(check))
                 .orElseGet(() -> start(wave, check.answer()));
     }
 
@@ -195,14 +196,23 @@ public final class RolloutSteps {
         return await(next, "the confirmation of the wave");
     }
 
-    /** A connection outlasts the change that cuts it, so each member is asked once more. A wave in which none is ready proves nothing. */
+    /** A connection outlasts the change that cuts it, so all members that have the change are asked before each step. */
+    private boolean findsLost(HealthCheck check) {
+        List<Member> silent = call.isDryRun() ? List.of() : subject.silent(ready(rollout.updated(), check));
+        silent.forEach(check::lose);
+        return !silent.isEmpty();
+    }
+
+    private Optional<Result> lost(HealthCheck check) {
+        return findsLost(check) ? blocked(check) : Optional.empty();
+    }
+
+    /** A wave in which no member is ready proves nothing. */
     private Result afterSoak(HealthCheck check, ObjectNode next) {
         if (subject.confirmBy().isPresent()) {
             return confirm(next);
         }
-        List<Member> silent = subject.silent(ready(fresh(), check));
-        if (!silent.isEmpty()) {
-            silent.forEach(check::lose);
+        if (findsLost(check)) {
             return await(next.setAll(check.answer()), "the " + subject.noun() + " to be ready");
         }
         boolean isUnproven = ready(fresh(), check).isEmpty()
@@ -271,7 +281,7 @@ public final class RolloutSteps {
 
     private Result finish() {
         HealthCheck check = check(Set.of());
-        return blocked(check).orElseGet(() -> {
+        return blocked(check).or(() -> lost(check)).orElseGet(() -> {
             Map<String, Rollout.Skip> left = new TreeMap<>(subject.left());
             return subject.finish(
                     "Rollout finished: " + subject.title(),

@@ -58,7 +58,7 @@ final class Supersessions implements AdmissionCheck {
     @Override
     public Verdict check(Write write) {
         Command command = write.command();
-        if (open.isEmpty() || command.dryRun() || !write.source().is(Trait.INTERACTIVE)) {
+        if (open.isEmpty() || !write.source().is(Trait.INTERACTIVE)) {
             return Verdict.ALLOW;
         }
         List<RecordChange> changes = new ArrayList<>();

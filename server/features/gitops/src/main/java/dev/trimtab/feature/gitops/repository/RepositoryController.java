@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.repository;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
@@ -55,6 +56,7 @@ public final class RepositoryController implements Controller {
     private volatile String error = "";
 
     private volatile long alerts;
+    private volatile boolean isPaused;
 
     public RepositoryController(Services services, RepositorySettings repository) {
         this.services = services;
@@ -81,6 +83,11 @@ public final class RepositoryController implements Controller {
     /** As the system model has it. */
     public ObjectNode state() {
         return state.get();
+    }
+
+    /** Whether its state says that a restore has paused it, which is no fault. */
+    public static boolean isPaused(JsonNode state) {
+        return state.path("last-error").asText().equals(PAUSED);
     }
 
     /** How many latched leaves need attention. */
@@ -118,10 +125,9 @@ public final class RepositoryController implements Controller {
         while (!context.isStopping()) {
             CompletableFuture<Void> asked = requested.getAndSet(null);
             try {
-                boolean wasPaused = error.equals(PAUSED);
-                if (LastRestore.pauses(services.store(), LastRestore.Work.GIT)) {
-                    error = PAUSED;
-                } else if (hasWork() || asked != null || wasPaused) {
+                boolean wasPaused = isPaused;
+                isPaused = LastRestore.pauses(services.store(), LastRestore.Work.GIT);
+                if (!isPaused && (hasWork() || asked != null || wasPaused)) {
                     attempt(asked != null);
                 }
                 context.succeeded();
@@ -130,7 +136,7 @@ public final class RepositoryController implements Controller {
                 throw e;
             } finally {
                 alerts = rounds.alerts();
-                state.publish(rounds.state(error));
+                state.publish(rounds.state(isPaused ? PAUSED : error));
                 if (asked != null) {
                     asked.complete(null);
                 }

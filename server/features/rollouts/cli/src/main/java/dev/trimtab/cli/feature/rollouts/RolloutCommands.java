@@ -114,7 +114,8 @@ public final class RolloutCommands implements FeatureCommands, RolloutOption.Sta
         var resume = new Action(rollouts.verb("resume", "Resumes a paused or failed rollout."));
         resume.sends(id -> Call.of(RolloutsApi.RESUME_ROLLOUT, id));
 
-        var abort = new Action(rollouts.verb("abort", "Aborts a rollout, and undoes its changes."));
+        var abort = new Action(rollouts.verb(
+                "abort", "Aborts a rollout, and undoes its changes. One that is catching up only stops waiting."));
         var whyAborted = abort.reason();
         var keep = abort.verb.flag("--keep", "leaves every cluster or target as it is");
         abort.sends(

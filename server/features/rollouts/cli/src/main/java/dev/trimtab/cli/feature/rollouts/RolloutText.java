@@ -102,6 +102,12 @@ final class RolloutText {
                 .add(title(rollout))
                 .add("{}{}", rollout.status(), rollout.message() == null ? "" : ": " + rollout.message())
                 .addPresent("{}", waiting(rollout));
+        if (Set.of("completed", "catching-up").contains(rollout.status())
+                && !rollout.transactionsOrEmpty().isEmpty()) {
+            lines.add(
+                    "its waves stay; to undo them, run 'trimtab rollback N' for {}",
+                    rollout.transactionsOrEmpty().reversed());
+        }
         boolean isOfBundle = isOfBundle(rollout);
         var waves = new Table("wave", "status", isOfBundle ? "clusters" : "targets");
         var clusters = isOfBundle
