@@ -54,3 +54,34 @@ it('shows the commit of another client, and undoes it', async () => {
   await note(page).waitFor({ state: 'detached' });
   assert.equal((await portal.request('GET', GOLD)).qci, qci);
 });
+
+it('shows the report of a restore, also on a phone', async () => {
+  const page = await portal.signedIn('restore-report');
+  await page.getByText('This server has not been restored.').waitFor();
+  const path = '/traffic-class[traffic-class-id=gold]/qci';
+  const json = {
+    time: new Date().toISOString(),
+    source: 'backup',
+    held: true,
+    access: [{ kind: 'user', name: 'contractor', detail: 'in administrator' }],
+    paused: [
+      { kind: 'workflow', id: 'a1', detail: 'the workflow rollout, started by admin' },
+      { kind: 'background', id: 'git', detail: 'following Git, and writing to it' },
+    ],
+    backends: [
+      {
+        target: 'trial',
+        sync: 'held',
+        drift: { known: true, edits: [{ path, before: 5, after: 4 }], revoked: ['/site[site-id=quay]/sim-card[sim-id=crane]'] },
+      },
+    ],
+  };
+  await page.route('**/api/v1/restore-report', route => route.fulfill({ json }));
+  await page.route('**/api/v1/restore-report/resume?work=git', route => route.fulfill({ json: Object.assign(json, { paused: [] }) }));
+  await page.reload();
+
+  await page.getByText('A correction would give access again').waitFor();
+  assert.deepEqual(await findings(page, width => portal.picture(page, `the report of a restore ${width}`)), []);
+  await page.getByRole('button', { name: 'Resume' }).click();
+  await page.getByText('Nothing.').waitFor();
+});

@@ -13,43 +13,83 @@ import { refresh } from '../../ui/refresh';
   imports: [Ago, EditsTable, ProblemNote, RouterLink],
   template: `
     <h1>Restore report</h1>
-    @if (report.error(); as error) { <tt-problem [error]="error" canRetry (retry)="report.reload()" /> }
-    @else if (report.value(); as one) {
+    @if (report.error(); as error) {
+      <tt-problem [error]="error" canRetry (retry)="report.reload()" />
+    } @else if (report.value(); as one) {
       @if (one.time) {
         <div class="stack">
-        <p class="soft">Restored from {{ one.source === 'git' ? 'Git' : 'a backup' }} <tt-ago [time]="one.time" />, {{ one.held ? 'with' : 'without' }} a hold.</p>
-        <section class="card stack">
-          <h2>Who has access</h2>
-          <ul>@for (entry of one.access; track $index) { <li>{{ entry.kind }} <b>{{ entry.name }}</b>: {{ entry.detail }}</li> }</ul>
-          <p>Remove again what you had removed or revoked, and change passwords again, in <a routerLink="/people">People</a>.</p>
-        </section>
-        <section class="card stack">
-          <h2>What is paused</h2>
-          @for (work of one.paused; track $index) {
-            <div class="row">
-              <span>{{ work.detail }}</span>
-              @switch (work.kind) {
-                @case ('workflow') { <a class="button" [routerLink]="['/workflows', work.id]">Resume or stop it</a> }
-                @case ('commit') { <span class="soft">Confirm or undo it at the top of the page.</span> }
-                @default { <button type="button" class="button" [disabled]="attempt.isBusy()" (click)="resume(work.id)">Resume</button> }
-              }
-            </div>
-          } @empty { <p class="soft">Nothing.</p> }
-        </section>
-        @for (backend of backends(); track backend.target) {
+          <p class="soft">
+            Restored from {{ one.source === 'git' ? 'Git' : 'a backup' }} <tt-ago [time]="one.time" />,
+            {{ one.held ? 'with' : 'without' }} a hold.
+          </p>
           <section class="card stack">
-            <h2><a [routerLink]="['/targets', backend.target, 'backend']">{{ backend.target }}</a> is {{ backend.sync }}</h2>
-            @for (path of backend.drift?.revoked; track path) { <p>A correction would give access again: <code>{{ path }}</code></p> }
-            @if (backend.edits.length) { <tt-edits-table [edits]="backend.edits" [canUndo]="false" before="There now" absent="not set" after="Restored" /> }
-            @else { <p class="soft">{{ backend.message }}</p> }
+            <h2>Who has access</h2>
+            <ul>
+              @for (entry of one.access; track $index) {
+                <li>
+                  {{ entry.kind }} <b>{{ entry.name }}</b>: {{ entry.detail }}
+                </li>
+              }
+            </ul>
+            <p>Remove again what you had removed or revoked, and change passwords again, in <a routerLink="/people">People</a>.</p>
           </section>
-        } @empty { <p>Every backend is in sync.</p> }
-        <p class="soft">What was added to a backend later, such as a SIM card, may not be listed. An import manages it again.</p>
-@if (attempt.failure(); as error) { <tt-problem [error]="error" /> }
-        @if (one.acknowledgedBy) { <p class="soft">Acknowledged by {{ one.acknowledgedBy }}.</p> }
-        @else { <p><button type="button" class="button main" [disabled]="attempt.isBusy()" (click)="acknowledge()">I have gone through this</button></p> }
+          <section class="card stack">
+            <h2>What is paused</h2>
+            @for (work of one.paused; track $index) {
+              <div class="row">
+                <span>{{ work.detail }}</span>
+                @switch (work.kind) {
+                  @case ('workflow') {
+                    <a class="button" [routerLink]="['/workflows', work.id]">Resume or stop it</a>
+                  }
+                  @case ('commit') {
+                    <span class="soft">Confirm or undo it at the top of the page.</span>
+                  }
+                  @default {
+                    <button type="button" class="button" [disabled]="attempt.isBusy()" (click)="resume(work.id)">Resume</button>
+                  }
+                }
+              </div>
+            } @empty {
+              <p class="soft">Nothing.</p>
+            }
+          </section>
+          @for (backend of backends(); track backend.target) {
+            <section class="card stack">
+              <h2>
+                <a [routerLink]="['/targets', backend.target, 'backend']">{{ backend.target }}</a> is {{ backend.sync }}
+              </h2>
+              @for (path of backend.drift?.revoked; track path) {
+                <p>
+                  A correction would give access again: <code>{{ path }}</code>
+                </p>
+              }
+              @if (backend.edits.length) {
+                <tt-edits-table [edits]="backend.edits" [canUndo]="false" before="There now" absent="not set" after="Restored" />
+              } @else {
+                <p class="soft">{{ backend.message }}</p>
+              }
+            </section>
+          } @empty {
+            <p>Every backend is in sync.</p>
+          }
+          <p class="soft">What was added to a backend later, such as a SIM card, may not be listed. An import manages it again.</p>
+          @if (attempt.failure(); as error) {
+            <tt-problem [error]="error" />
+          }
+          @if (one.acknowledgedBy) {
+            <p class="soft">Acknowledged by {{ one.acknowledgedBy }}.</p>
+          } @else {
+            <p>
+              <button type="button" class="button main" [disabled]="attempt.isBusy()" (click)="acknowledge()">
+                I have gone through this
+              </button>
+            </p>
+          }
         </div>
-      } @else { <p class="soft">This server has not been restored.</p> }
+      } @else {
+        <p class="soft">This server has not been restored.</p>
+      }
     }
   `,
   styles: 'li, code { overflow-wrap: anywhere; }',
@@ -58,7 +98,12 @@ export class RestoreReportPage {
   private readonly api = inject(Restores);
   protected readonly attempt = new Attempt();
   protected readonly report = resource({ loader: ({ abortSignal }) => this.api.report(abortSignal) });
-  protected readonly backends = computed(() => (this.report.value()?.backends ?? []).map(one => ({ ...one, edits: (one.drift?.edits ?? []).map(edit => ({ ...edit, target: one.target })) })));
+  protected readonly backends = computed(() =>
+    (this.report.value()?.backends ?? []).map(one => ({
+      ...one,
+      edits: (one.drift?.edits ?? []).map(edit => ({ ...edit, target: one.target })),
+    })),
+  );
 
   constructor() {
     refresh(() => this.report.reload(), 5000);

@@ -84,7 +84,7 @@ paths:
   /api/v1/rollouts/changes/preview:
     post:
       operationId: previewChangeRollout
-      x-right: administers
+      x-right: known
       tags: [rollouts]
       summary: Show the waves that the rollout of a change would have
       description: It changes nothing. A dry run of the transaction shows the difference.

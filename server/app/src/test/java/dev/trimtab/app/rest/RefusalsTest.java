@@ -69,6 +69,9 @@ final class RefusalsTest {
             Map.entry(
                     "/api/v1/rollouts/changes",
                     "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
+            Map.entry(
+                    "/api/v1/rollouts/changes/preview",
+                    "{'operations': [{'operation': 'delete', 'target': 'acme', 'path': '/traffic-class'}]}"),
             Map.entry("/api/v1/rollouts/templates", "{'service': 'x', 'template': 'x'}"),
             Map.entry("/api/v1/rollouts", "{'target': 'acme', 'deployment': 'x', 'version': '1.0.0'}"));
 
@@ -252,7 +255,12 @@ final class RefusalsTest {
         "POST,   /api/v1/workflow-instances/absent/approval,       404, 404",
         "GET,    /api/v1/rollouts,                                 200, 200",
         "POST,   /api/v1/rollouts,                                 404, 404",
-        "POST,   /api/v1/rollouts/changes,                         403, 403",
+        "POST,   /api/v1/rollouts/changes,                         403, 404",
+        "POST,   /api/v1/rollouts/changes/preview,                 403, 404",
+        "POST,   /api/v1/workflow-instances/absent/resume,         404, 404",
+        "GET,    /api/v1/restore-report,                           403, 403",
+        "POST,   /api/v1/restore-report/resume?work=git,           403, 403",
+        "POST,   /api/v1/restore-report/acknowledge,               403, 403",
         "POST,   /api/v1/rollouts/templates,                       403, 403",
         "GET,    /api/v1/rollouts/absent,                          404, 404",
         "POST,   /api/v1/rollouts/absent/pause,                    404, 404",
@@ -330,7 +338,8 @@ final class RefusalsTest {
         assertThat(rest.sendAs(RestFixture.basic("reader"), method, path, body).status())
                 .isEqualTo(reader);
         if (reader == 403) {
-            assertThat(denialsOfReader()).as("denials in the audit record").isEqualTo(denials + 1);
+            int events = path.endsWith("rollouts/changes") ? 2 : 1; // the request, and the change that it tries
+            assertThat(denialsOfReader()).as("denials in the audit record").isEqualTo(denials + events);
         }
         assertThat(rest.sendAs(RestFixture.basic("nobody"), method, path, body).status())
                 .isEqualTo(nobody);

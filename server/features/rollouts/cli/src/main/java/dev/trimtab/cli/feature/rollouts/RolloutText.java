@@ -105,7 +105,7 @@ final class RolloutText {
         if (Set.of("completed", "catching-up").contains(rollout.status())
                 && !rollout.transactionsOrEmpty().isEmpty()) {
             lines.add(
-                    "its waves stay; to undo them, run 'trimtab rollback N' for {}",
+                    "an undo needs 'trimtab rollback N' for each wave: {}",
                     rollout.transactionsOrEmpty().reversed());
         }
         boolean isOfBundle = isOfBundle(rollout);
