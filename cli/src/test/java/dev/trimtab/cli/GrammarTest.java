@@ -26,7 +26,7 @@ class GrammarTest {
     private static final CommandSpec ROOT = Main.commandLine(Terminal.system()).getCommandSpec();
 
     /** These look like nouns by their verbs or their last letter, and have no list of named things. */
-    private static final Set<String> NO_NOUNS = Set.of("audit", "cluster", "policy", "status");
+    private static final Set<String> NO_NOUNS = Set.of("audit", "cluster", "policy", "restore-report", "status");
 
     /** Labels of what the server has no list of, and of what is completed from the model. */
     private static final Set<String> NO_NAMES = Set.of(
@@ -37,6 +37,7 @@ class GrammarTest {
     /** Numbers, new names, and names that are needed before a login or that only files know. */
     private static final Set<String> NOT_COMPLETED = Set.of(
             "--branch",
+            "--commit",
             "--depth",
             "--fingerprint",
             "--jar",

@@ -2,6 +2,7 @@ package dev.trimtab.cli.grammar;
 
 import static java.util.Map.entry;
 
+import dev.trimtab.contract.server.ServerApi;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ public final class NamedArguments {
             of("pending ID", Names.PENDING_COMMITS),
             of("policy --user", Names.USERS, Names.SERVICE_ACCOUNTS),
             of("requests REQUEST", Names.REQUESTS),
+            of("restore-report WORK", new Names(ServerApi.GET_RESTORE_REPORT.path(), "paused/id")),
             of("rollback N", Names.TRANSACTIONS),
             of("service-accounts NAME", Names.SERVICE_ACCOUNTS),
             of("service-accounts add NAME"),

@@ -11,7 +11,7 @@ import dev.trimtab.api.feature.Features;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.api.platform.Infrastructure;
 import dev.trimtab.api.platform.Platform;
-import dev.trimtab.api.platform.RestoreHold;
+import dev.trimtab.api.restore.RestoreHold;
 import dev.trimtab.app.keys.KeysFeature;
 import dev.trimtab.app.start.ServerConfig;
 import dev.trimtab.cluster.status.ClusterStatus;

@@ -67,6 +67,9 @@ public final class Southbound implements Backends, AutoCloseable {
     /** How many leaves of state one backend may report, unless a setting says otherwise. */
     public static final int REPORTED_LEAVES_DEFAULT = 100_000;
 
+    /** The name under which a restore pauses the deletion of removed targets' objects. */
+    public static final String REMOVALS = Releases.REMOVALS;
+
     private static final Duration PAUSE = Duration.ofSeconds(1);
     /** How many backends are connected and brought in sync at a time, and how long a slow one counts among them. */
     private static final int RESYNCS_MAX = 64;

@@ -142,7 +142,7 @@ final class Triggers {
     }
 
     private boolean isPaused() {
-        return LastRestore.pauses(parts.store(), LastRestore.Work.TRIGGERS);
+        return LastRestore.pauses(parts.store(), Workflows.TRIGGERS);
     }
 
     private void say(String workflow, String reason) {

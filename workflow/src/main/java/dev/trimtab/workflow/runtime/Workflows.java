@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 
 /** Runs the workflow controllers, and lists the workflows and instances that a user may see. Thread-safe. */
 public final class Workflows implements AutoCloseable {
+    /** The name under which a restore pauses schedules and triggers. */
+    public static final String TRIGGERS = "triggers";
+
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private final WorkflowServices parts;

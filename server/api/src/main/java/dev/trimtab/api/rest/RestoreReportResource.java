@@ -5,6 +5,7 @@ import dev.trimtab.access.identity.People;
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.http.Dtos;
 import dev.trimtab.api.rest.target.DriftResource;
+import dev.trimtab.api.restore.BackgroundWork;
 import dev.trimtab.contract.server.PausedWorkDto;
 import dev.trimtab.contract.server.RestoreReportDto;
 import dev.trimtab.contract.server.RestoredAccessDto;
@@ -58,7 +59,7 @@ record RestoreReportResource(
         return change(
                 call,
                 last -> last.resuming(last.paused().stream()
-                        .filter(work -> work.word().equals(name))
+                        .filter(name::equals)
                         .findFirst()
                         .orElseThrow(() -> refusal("no background work '" + name
                                 + "' is paused; 'trimtab restore-report' shows the command for each entry"))));
@@ -137,8 +138,8 @@ record RestoreReportResource(
                         "workflow",
                         instance.id(),
                         "the workflow " + instance.workflow() + ", started by " + instance.by())));
-        last.paused().stream()
-                .sorted()
+        Stream.of(BackgroundWork.values())
+                .filter(work -> last.paused().contains(work.word()))
                 .forEach(work -> all.add(new PausedWorkDto("background", work.word(), work.description())));
         return all;
     }

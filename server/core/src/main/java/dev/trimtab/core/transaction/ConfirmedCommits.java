@@ -184,7 +184,7 @@ public final class ConfirmedCommits {
         own(id, transaction).ifPresent(stored -> {
             boolean isLate = stored.commit().failed() == null && isOverdue(stored);
             try {
-                undo(stored, Source.EXPIRY, TIMER, "was not confirmed by its rollout", isUndone.or(_ -> isLate));
+                undo(stored, Source.EXPIRY, TIMER, "was not confirmed here", isUndone.or(_ -> isLate));
             } catch (RecordChangedException _) {
                 settle(id, transaction, isUndone);
             }

@@ -38,6 +38,8 @@ import org.slf4j.LoggerFactory;
  * <p>An adapter is noted in the store before it gets a target's first Set. So a start finds every note whose target is gone.
  */
 public final class Releases implements AutoCloseable {
+    public static final String REMOVALS = "removals";
+
     private static final Logger log = LoggerFactory.getLogger(Releases.class);
     private static final Backoff RETRIES = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(30));
 
@@ -213,7 +215,7 @@ public final class Releases implements AutoCloseable {
     private boolean awaitsConfirmation(AdapterRecord removed) {
         return removed.connection().deletesOnRemoval()
                 && (new RevisionMarks(store, targets).isPending(removed.target())
-                        || LastRestore.pauses(store, LastRestore.Work.REMOVALS));
+                        || LastRestore.pauses(store, REMOVALS));
     }
 
     /** A target that is back, for example because its removal was not confirmed, keeps its objects. */

@@ -8,18 +8,15 @@ import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The newest restore from a backup or recovery from Git. Source: ADR 131.
  *
  * @param firstTransaction no transaction from this one on is part of what was restored
+ * @param paused the names of the background work that waits for a person
  * @param acknowledgedBy who has gone through its report; empty until somebody has
  */
 public record LastRestore(
@@ -27,41 +24,9 @@ public record LastRestore(
         boolean isFromGit,
         boolean holds,
         long firstTransaction,
-        Set<Work> paused,
+        Set<String> paused,
         String acknowledgedBy) {
     private static final Codec<LastRestore> CODEC = Codec.json(LastRestore::encode, (_, json) -> decode(json));
-
-    /** Background work that a hold pauses. The names are stored. */
-    public enum Work {
-        GIT("git", "following Git, and writing to it"),
-        TRIGGERS("workflows", "the schedules and triggers of workflows"),
-        LOOPS("loops", "the changes of closed loops"),
-        OVERRIDES("services", "the expiry of overrides of services' values"),
-        REMOVALS("", "deleting the objects of removed targets");
-
-        private final String section;
-        private final String description;
-
-        Work(String section, String description) {
-            this.section = section;
-            this.description = description;
-        }
-
-        /** Those for which a container below {@code /system} is configured. */
-        public static Set<Work> configured(Predicate<String> hasSection) {
-            return Stream.of(values())
-                    .filter(work -> !work.section.isEmpty() && hasSection.test(work.section))
-                    .collect(Collectors.toCollection(TreeSet::new));
-        }
-
-        public String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-
-        public String description() {
-            return description;
-        }
-    }
 
     public static Table<LastRestore> table(RecordStore store) {
         return new Table<>(store, "last-restore", CODEC);
@@ -71,11 +36,11 @@ public record LastRestore(
         return table(store).get(Table.ONLY);
     }
 
-    public static boolean pauses(RecordStore store, Work work) {
+    public static boolean pauses(RecordStore store, String work) {
         return of(store).filter(last -> last.paused.contains(work)).isPresent();
     }
 
-    public LastRestore resuming(Work work) {
+    public LastRestore resuming(String work) {
         return new LastRestore(
                 time, isFromGit, holds, firstTransaction, Sets.difference(paused, Set.of(work)), acknowledgedBy);
     }
@@ -88,24 +53,21 @@ public record LastRestore(
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("time", time.toString())
-                .put("git", isFromGit)
+                .put("from-git", isFromGit)
                 .put("holds", holds)
                 .put("first-transaction", firstTransaction)
                 .put("acknowledged-by", acknowledgedBy);
-        paused.stream().sorted().map(Work::name).forEach(json.putArray("paused")::add);
+        paused.stream().sorted().forEach(json.putArray("paused")::add);
         return json;
     }
 
     private static LastRestore decode(JsonNode json) {
         return new LastRestore(
                 Instant.parse(json.path("time").asText()),
-                json.path("git").asBoolean(),
+                json.path("from-git").asBoolean(),
                 json.path("holds").asBoolean(),
                 json.path("first-transaction").asLong(),
-                json.path("paused")
-                        .valueStream()
-                        .map(name -> Work.valueOf(name.asText()))
-                        .collect(Collectors.toSet()),
+                json.path("paused").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
                 json.path("acknowledged-by").asText());
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.loops;
 
+import dev.trimtab.api.restore.BackgroundWork;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Control;
 import dev.trimtab.core.admission.Verdict;
@@ -12,7 +13,6 @@ import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
-import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.tree.Edit;
@@ -85,7 +85,7 @@ final class GuardRails implements AdmissionCheck {
     }
 
     private void requireNotPaused(Loop loop) {
-        if (LastRestore.pauses(store, LastRestore.Work.LOOPS)) {
+        if (BackgroundWork.LOOPS.isPaused(store)) {
             throw loop.refusal(
                     "paused",
                     "",

@@ -6,6 +6,7 @@ import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.adapter.git.GitSettings;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.adapter.kit.BackendRefusedException;
+import dev.trimtab.api.restore.BackgroundWork;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
@@ -205,7 +206,7 @@ public record Recovery(Services services, Planner planner, RestoredBindings bind
                 true,
                 request.holds(),
                 transaction + 1,
-                LastRestore.Work.configured(section -> request.holds()
+                BackgroundWork.configured(section -> request.holds()
                         && !Nodes.at(system, Path.parse("/system").child(section))
                                 .isEmpty()),
                 "");

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
+import dev.trimtab.api.restore.BackgroundWork;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.core.command.Command;
-import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
@@ -126,7 +126,7 @@ public final class RepositoryController implements Controller {
             CompletableFuture<Void> asked = requested.getAndSet(null);
             try {
                 boolean wasPaused = isPaused;
-                isPaused = LastRestore.pauses(services.store(), LastRestore.Work.GIT);
+                isPaused = BackgroundWork.GIT.isPaused(services.store());
                 if (!isPaused && (hasWork() || asked != null || wasPaused)) {
                     attempt(asked != null);
                 }

@@ -2,6 +2,7 @@ package dev.trimtab.feature.services.override;
 
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Ownership;
+import dev.trimtab.api.restore.BackgroundWork;
 import dev.trimtab.claims.Claim;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.connections.Backoff;
@@ -12,7 +13,6 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetLockedException;
-import dev.trimtab.core.log.backup.LastRestore;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -75,7 +75,7 @@ public final class Restorer implements AlarmSource {
     private void poll() {
         Set<TargetId> targets = catalogs.in(kernel.targets()).byTarget().keySet();
         retries.keySet().retainAll(targets);
-        if (!LastRestore.pauses(kernel.store(), LastRestore.Work.OVERRIDES)) {
+        if (!BackgroundWork.OVERRIDES.isPaused(kernel.store())) {
             targets.forEach(this::attempt);
         }
         hasPolled = true;

@@ -1,4 +1,4 @@
-package dev.trimtab.api.platform;
+package dev.trimtab.api.restore;
 
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.log.ConfigStore;
@@ -9,7 +9,7 @@ import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.Southbound;
 import dev.trimtab.workflow.runtime.Workflows;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Set;
 
 /** What the first leader does after a restore, before anything acts by itself. It may be repeated. Source: ADR 131. */
@@ -26,7 +26,7 @@ public record RestoreHold(Kernel kernel, Workflows workflows, Southbound southbo
     /** Notes the restore for its report. With {@code holds}, it also holds every backend and pauses all work. */
     public void begin(boolean holds) {
         ConfigStore store = kernel.store();
-        Set<LastRestore.Work> paused = EnumSet.noneOf(LastRestore.Work.class);
+        Set<String> paused = new HashSet<>();
         if (holds) {
             southbound.holdAll();
             kernel.transactions().confirmedCommits().pauseAll();
@@ -34,9 +34,9 @@ public record RestoreHold(Kernel kernel, Workflows workflows, Southbound southbo
             DataNode system = DataNode.root(kernel.targets().require(TargetId.SYSTEM), Content.CONFIG)
                     .at("system");
             paused.addAll(
-                    LastRestore.Work.configured(section -> system.at(section).exists()));
+                    BackgroundWork.configured(section -> system.at(section).exists()));
             if (southbound.hasDeletions()) {
-                paused.add(LastRestore.Work.REMOVALS);
+                paused.add(Southbound.REMOVALS);
             }
         }
         LastRestore.table(store)
