@@ -92,7 +92,7 @@ import { refresh } from '../../ui/refresh';
       }
     }
   `,
-  styles: 'li, code { overflow-wrap: anywhere; }',
+  styles: 'li, code { overflow-wrap: anywhere; } h2 a { text-decoration: underline; }',
 })
 export class RestoreReportPage {
   private readonly api = inject(Restores);

@@ -58,7 +58,7 @@ class StoredDeliveryTest {
                     .contains("cameras"));
             assertThat(core.subscriber("208930010000001").toString()).doesNotContain("0a0b0c0d0e0f");
 
-            server.send("POST", "/api/v1/targets/mine/drift/correct", "");
+            server.send("POST", "/api/v1/targets/mine/drift/correct?access=restore", "");
 
             await().untilAsserted(() ->
                     assertThat(core.subscriber("208930010000001").toString()).contains("0a0b0c0d0e0f"));

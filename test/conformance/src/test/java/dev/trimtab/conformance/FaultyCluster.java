@@ -67,7 +67,7 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
         Files.writeString(cluster.folder(from).resolve("hosts"), hosts);
     }
 
-    /** From its next start the node has a {@link WrongClock}. It then starts slowly: an agent switches the AOT cache off. */
+    /** At its next start the node gets a {@link WrongClock}. It then starts slowly: an agent switches the AOT cache off. */
     void addClockAgent(int node) throws IOException {
         clockOptions.put(node, WrongClock.option(cluster.folder(node)));
     }
@@ -98,7 +98,7 @@ final class FaultyCluster implements LocalCluster.Launcher, AutoCloseable {
                 Program.jar("server/app/target/trimtab-server.jar").command());
         command.add(1, "-Djdk.net.hosts.file=" + cluster.folder(node).resolve("hosts"));
         if (clockOptions.containsKey(node)) {
-            command.add(1, clockOptions.get(node));
+            command.add(1, clockOptions.remove(node));
         }
         if (disks.containsKey(node)) {
             command.addAll(
