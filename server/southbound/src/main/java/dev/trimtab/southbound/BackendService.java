@@ -242,7 +242,11 @@ public final class BackendService {
 
     /** The SIM cards and accounts that a correction would give access again, by the last comparison. */
     public List<Path> revoked(Principal principal, TargetId target) {
-        return backends.revocations(target).orElse(List.of()).stream()
+        List<Revocation> all = backends.revocations(target).orElse(List.of());
+        if (all.isEmpty()) {
+            return List.of();
+        }
+        return all.stream()
                 .map(Revocation::entry)
                 .filter(reads.read(principal, Action.READ, target).visibility()::visible)
                 .toList();

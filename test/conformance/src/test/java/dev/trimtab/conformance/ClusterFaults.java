@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What goes wrong with a cluster under load. Each fault is mended before it returns. */
 record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients load, Random random) {
@@ -163,12 +164,16 @@ record ClusterFaults(FaultyCluster faulty, LocalCluster cluster, RegisterClients
         });
     }
 
-    /** A logout whose answer has timed out may have ended the session, so that its retry gets 401. */
+    /** A logout that has failed may have ended the session all the same. Only then may its retry get 401. */
     private void logOut(HttpClient http, int node, String token) {
-        await().atMost(SETTLED)
-                .until(() -> List.of(204, 401)
-                        .contains(send(http, node, "POST", "/api/v1/logout", token)
-                                .get()));
+        var hasFailed = new AtomicBoolean();
+        await().atMost(SETTLED).until(() -> {
+            int status = send(http, node, "POST", "/api/v1/logout", token).get();
+            if (status >= 500) {
+                hasFailed.set(true);
+            }
+            return status == 204 || (status == 401 && hasFailed.get());
+        });
     }
 
     private String login(int node) {

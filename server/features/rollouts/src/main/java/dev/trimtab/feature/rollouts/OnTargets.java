@@ -183,9 +183,8 @@ abstract class OnTargets implements Subject {
         List<Member> sent = members().stream()
                 .filter(member -> member.hasChange() && poll.evidence().latest(target(member)) == wave)
                 .toList();
-        Set<TargetId> lost = new HashSet<>(ask(
-                sent.stream().filter(Member::isReady).toList(),
-                target -> !poll.backends().answers(target)));
+        Set<TargetId> lost = new HashSet<>();
+        silent(sent.stream().filter(Member::isReady).toList()).forEach(member -> lost.add(target(member)));
         sent.stream().filter(member -> !member.isReady()).forEach(member -> lost.add(target(member)));
         commits()
                 .settle(commitId(poll.instance()), wave, target -> lost.size() == sent.size() || lost.contains(target));

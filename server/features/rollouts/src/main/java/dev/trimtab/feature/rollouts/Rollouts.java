@@ -170,9 +170,7 @@ public final class Rollouts {
                     .starter()
                     .startPaused(principal, WORKFLOW, input, Instance.Pause.ofRestore(clock.instant())));
         }
-        Instance started = workflows
-                .starter()
-                .start(principal, WORKFLOW, null, input.set("resume", Rollout.JSON.valueToTree(from)));
+        Instance started = workflows.starter().start(principal, WORKFLOW, null, input);
         return new Progress(
                 from.paused() == null ? started : workflows.steering().pause(principal, started.id(), from.paused()));
     }
