@@ -115,7 +115,7 @@ class StoredDataTest {
             assertRecordsOfFormat2(server);
         }
 
-        assertThat(folder.resolve("data/FORMAT")).hasContent("trimtab-store 6");
+        assertThat(folder.resolve("data/FORMAT")).hasContent("trimtab-store 7");
     }
 
     /** The member was killed while a commit waited for confirmation. */

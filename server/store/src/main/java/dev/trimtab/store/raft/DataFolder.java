@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class DataFolder implements AutoCloseable {
     /** What this version writes. */
     static final String FORMAT = "trimtab-store " + Versions.DATA_FORMAT;
+    /** Opening it changes only the mark. Its release would misread undos, imports and the pauses of a restore. */
+    private static final String FORMAT_6 = "trimtab-store 6";
     /** Each is followed by the id of the key file's key, which encrypts the data itself. Opening one makes a keyring with that key, and changes the mark. */
     private static final List<String> EARLIER_FORMATS =
             List.of("trimtab-store 2", "trimtab-store 3", "trimtab-store 4", "trimtab-store 5");
@@ -140,6 +142,9 @@ final class DataFolder implements AutoCloseable {
         if (found.equals(FORMAT)) {
             return readKeyring(key);
         }
+        if (found.equals(FORMAT_6)) {
+            return upgrade(key);
+        }
         int space = found.lastIndexOf(' ');
         if (!EARLIER_FORMATS.contains(found.substring(0, Math.max(0, space)))) {
             throw new StartException("the data folder " + folder + " is of format '" + found + "', this version reads '"
@@ -155,9 +160,14 @@ final class DataFolder implements AutoCloseable {
         if (Files.notExists(folder.resolve(WrappedKeyring.FILE))) {
             save(Keyring.of(first, created, key, this::save).wrapped());
         }
-        Keyring begun = readKeyring(key);
+        return upgrade(key);
+    }
+
+    /** Marks the folder with the present format, once its keyring has opened. */
+    private Keyring upgrade(KeyWrapper key) throws IOException {
+        Keyring opened = readKeyring(key);
         writeFormat(folder, FORMAT);
-        return begun;
+        return opened;
     }
 
     private Keyring readKeyring(KeyWrapper key) {

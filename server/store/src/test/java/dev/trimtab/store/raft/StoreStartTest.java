@@ -70,7 +70,7 @@ class StoreStartTest {
 
         assertThatExceptionOfType(StartException.class)
                 .isThrownBy(this::open)
-                .withMessageContaining("is of format 'trimtab-store 99', this version reads 'trimtab-store 6'");
+                .withMessageContaining("is of format 'trimtab-store 99', this version reads 'trimtab-store 7'");
     }
 
     @Test
