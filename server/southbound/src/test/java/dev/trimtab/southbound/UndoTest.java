@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
 /** An undo gives back what the device had. */
@@ -247,5 +248,60 @@ class UndoTest {
 
         assertThat(router.device().at("/net/host")).isEqualTo("\"new\"");
         assertThat(result.message()).contains("/net/host");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"edits", "deletes", "reorders"})
+    void changesOfAnOrderedListKeepTheDriftOfOtherEntries(String colleague) {
+        router.importAll();
+        if (colleague.equals("edits")) {
+            router.device().configure("/net/rule[id=2]/action", "\"theirs\"");
+        } else {
+            router.device().remove("/net/rule[id=2]");
+        }
+        if (colleague.equals("reorders")) {
+            router.device().configure("/net/rule[id=2]", "{\"id\": \"2\", \"action\": \"log\"}");
+        }
+        NormalizedNode theirs = router.device().root().orElseThrow();
+
+        for (Operation operation : List.of(update("/net/rule[id=4]/action", "'new'"), delete("/net/rule[id=1]"))) {
+            CommitResult change = router.delivered(router.server.commit(operation));
+            assertThat(router.result(change).status())
+                    .as("%s", router.result(change))
+                    .isEqualTo(Status.APPLIED);
+            assertThat(router.result(router.undo(change)).status()).isEqualTo(Status.APPLIED);
+
+            assertThat(UserOrder.isSame(theirs, router.device().root().orElseThrow()))
+                    .as(
+                            "%s after %s",
+                            router.device().configuration(), router.device().told())
+                    .isTrue();
+        }
+        router.awaitState("drifted");
+    }
+
+    @Test
+    void firstChangeInAContainerIsUndoneBesideLaterOnes() {
+        CommitResult first = router.set("/net/host", "'new'");
+        CommitResult second = router.set(PORT + "/mtu", "9000");
+
+        router.undo(first);
+
+        assertThat(router.device().at("/net/host")).isEqualTo("\"r1\"");
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("9000");
+        router.undo(second);
+        assertAsItWas(router.device().told());
+    }
+
+    @Test
+    void deleteThatEmptiedAContainerIsUndoneBesideLaterChanges() {
+        router.set("/net/host", "'new'");
+        CommitResult emptied = router.delivered(router.server.commit(delete("/net")));
+        router.set(PORT + "/mtu", "9000");
+
+        router.undo(emptied);
+
+        assertThat(router.device().at("/net/host")).isEqualTo("\"new\"");
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("9000");
     }
 }

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param revision the target's revision that the configuration is; 0 if the server does not say
  * @param deleted with an undo, the nodes that other transactions have deleted on the way. Their objects are deleted
  * @param reportsDrift whether drift is corrected only after {@link Backend#prepareCorrection} from now on
- * @param undoesImport whether it only takes back an import. Objects that stay in the configuration are then left as they are
+ * @param undoesImport whether it only takes back an import. Objects are then left as they are, whoever has made them
  */
 public record ChangeInfo(
         Optional<TransactionInfo> transaction,

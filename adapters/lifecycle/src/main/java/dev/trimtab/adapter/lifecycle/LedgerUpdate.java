@@ -1,5 +1,6 @@
 package dev.trimtab.adapter.lifecycle;
 
+import dev.trimtab.adapter.kit.ChangeInfo;
 import dev.trimtab.adapter.kit.Provenance;
 import dev.trimtab.adapter.lifecycle.ClusterLedger.Entry;
 import dev.trimtab.adapter.lifecycle.ClusterLedger.Fate;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param plan null if the configuration does not have the cluster
  */
-record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, boolean isUndo) {
+record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, ChangeInfo change) {
     ClusterLedger of(ClusterLedger before) {
         List<Entry> releases = before.releases().stream()
                 .flatMap(entry -> next(entry).stream())
@@ -34,8 +35,9 @@ record LedgerUpdate(@Nullable ClusterPlan plan, Planner planner, boolean isUndo)
             return Optional.of(entry.under(wanted.get().policy()).with(isGivenBack ? Fate.RELEASE : Fate.WANTED));
         }
         Entry leaving = planner.policy(entry.deployment()).map(entry::under).orElse(entry);
-        boolean isUndone = entry.fate() == Fate.WANTED && !entry.provenance().isDeletedOnRemoval(isUndo);
-        if (isUndone && entry.isImported()) {
+        boolean isUndone = entry.fate() == Fate.WANTED
+                && (change.undoesImport() || !entry.provenance().isDeletedOnRemoval(change.isUndo()));
+        if (isUndone && (entry.isImported() || change.undoesImport())) {
             return Optional.of(leaving.with(Fate.RELEASE));
         }
         return isUndone || entry.keeps() || leaving.keeps()

@@ -87,7 +87,7 @@ final class ReleaseLedger {
         for (String cluster : concerned) {
             ClusterPlan plan = news.getOrDefault(cluster, Optional.ofNullable(plans.get(cluster)))
                     .orElse(null);
-            var update = new LedgerUpdate(plan, planner, change.isUndo());
+            var update = new LedgerUpdate(plan, planner, change);
             ClusterLedger known = clusters.get(cluster);
             next.put(
                     cluster,

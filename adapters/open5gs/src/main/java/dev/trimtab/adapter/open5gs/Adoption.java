@@ -36,12 +36,14 @@ final class Adoption {
     }
 
     /** For a preview. */
-    static String verb(WantedObject object, JsonNode found) {
+    static String line(WantedObject object, JsonNode found) {
         Subscriber wanted = Subscriber.of(object.body());
         Subscriber held = Subscriber.of(found);
+        String imsi = object.key().name();
         return wanted.sessions().equals(held.sessions()) && wanted.isSuspended() == held.isSuspended()
-                ? "adopt"
-                : "adopt and change";
+                ? "adopt subscriber " + imsi
+                : "adopt and change subscriber " + imsi + ", which " + (held.isSuspended() ? "is suspended and " : "")
+                        + "has " + held.sessions();
     }
 
     private static boolean isMasked(Subscriber wanted) {

@@ -39,6 +39,9 @@ final class DocumentWrites {
     /** The first session is the default of a phone that names no DNN, so those for voice come last. */
     private static final Set<String> NEVER_DEFAULT = Set.of("ims", "sos");
 
+    private static final Map<String, Function<Session, Long>> DIRECTIONS =
+            Map.of("uplink", Session::uplink, "downlink", Session::downlink);
+
     private DocumentWrites() {}
 
     /** The same for each attempt, so that an insert which arrives late cannot make a second document. */
@@ -100,12 +103,14 @@ final class DocumentWrites {
         if (!wanted.sessions().equals(held.sessions())) {
             BsonDocument edited = document.clone();
             setSessions(edited, wanted.sessions());
-            if (haveSame(Session::uplink, held, wanted)) {
-                keepRates("uplink", document, edited);
-            }
-            if (haveSame(Session::downlink, held, wanted)) {
-                keepRates("downlink", document, edited);
-            }
+            DIRECTIONS.forEach((direction, rate) -> {
+                long total = Rates.read(Fields.document(document, "ambr"), direction);
+                if (haveSame(rate, held, wanted)) {
+                    keepRates(direction, document, edited);
+                } else if (total > highest(rate, held.sessions()) && total >= highest(rate, wanted.sessions())) {
+                    keepRate(direction, document, edited); // the operator's own, which limits no session
+                }
+            });
             filter.put("slice", new BsonDocument("$eq", document.get("slice", BsonNull.VALUE)));
             set.append("slice", edited.get("slice")).append("ambr", edited.get("ambr"));
         }
@@ -136,14 +141,22 @@ final class DocumentWrites {
 
     /** Copies the limits of one direction between documents with the same sessions. The subscriber's own may differ from theirs. */
     private static void keepRates(String direction, BsonDocument from, BsonDocument to) {
-        Optional.ofNullable(Fields.document(from, "ambr").get(direction))
-                .ifPresent(rate -> Fields.ensure(to, "ambr").put(direction, rate));
+        keepRate(direction, from, to);
         for (String list : List.of("slice", "session")) {
             Streams.forEachPair(
                     Fields.array(from, list).stream(),
                     Fields.array(to, list).stream(),
                     (one, other) -> keepRates(direction, one.asDocument(), other.asDocument()));
         }
+    }
+
+    private static void keepRate(String direction, BsonDocument from, BsonDocument to) {
+        Optional.ofNullable(Fields.document(from, "ambr").get(direction))
+                .ifPresent(rate -> Fields.ensure(to, "ambr").put(direction, rate));
+    }
+
+    private static long highest(Function<Session, Long> rate, List<Session> sessions) {
+        return sessions.stream().mapToLong(rate::apply).max().orElse(0);
     }
 
     private static BsonString name(String imsi, Subscriber subscriber) {
@@ -162,10 +175,7 @@ final class DocumentWrites {
     }
 
     private static void setSessions(BsonDocument document, List<Session> sessions) {
-        Rates.write(
-                document,
-                sessions.stream().mapToLong(Session::uplink).max().orElse(0),
-                sessions.stream().mapToLong(Session::downlink).max().orElse(0));
+        Rates.write(document, highest(Session::uplink, sessions), highest(Session::downlink, sessions));
         Map<Integer, List<Session>> bySlice =
                 sessions.stream().collect(Collectors.groupingBy(Session::slice, TreeMap::new, Collectors.toList()));
         BsonArray slices =

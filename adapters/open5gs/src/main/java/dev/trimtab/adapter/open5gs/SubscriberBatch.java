@@ -259,9 +259,8 @@ final class SubscriberBatch implements Batch {
         if (isRepair && next.secrets() == null && !(next.keys().equals(held.keys()) && next.hasMsisdnOf(held))) {
             throw awaitingKeys();
         }
-        if (!wanted.isHeldBy(next)) {
-            noteDrift(found.imsi());
-        } else if (next.isSuspended()
+        if (wanted.isSuspended()
+                && next.isSuspended()
                 && !(held.isSuspended() && accepted.orElse(held).isSuspended())) {
             remarks.add(new Remark(
                     putOf(found.imsi()).card,
@@ -269,6 +268,8 @@ final class SubscriberBatch implements Batch {
                     ChangeEffects.SESSION_LASTS,
                     "the session that it has, if any",
                     true));
+        } else if (!wanted.isHeldBy(next)) {
+            noteDrift(found.imsi());
         }
         return DocumentWrites.update(
                 found,

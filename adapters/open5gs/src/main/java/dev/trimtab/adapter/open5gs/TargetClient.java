@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -226,24 +227,22 @@ final class TargetClient implements SystemClient {
                 .filter(object -> Open5gsClient.isSubscriber(object)
                         && !shared.owners().has(target, endpoint, object.key().name()))
                 .toList();
-        Map<ObjectKey, String> verbs = new LinkedHashMap<>();
-        puts.stream().filter(Open5gsClient::isSubscriber).forEach(object -> verbs.put(object.key(), "update"));
-        added.forEach(object -> verbs.put(object.key(), "create"));
+        Map<ObjectKey, String> lines = new LinkedHashMap<>();
+        BiConsumer<ObjectKey, String> add = (key, verb) -> lines.put(key, verb + " subscriber " + key.name());
+        puts.stream().filter(Open5gsClient::isSubscriber).forEach(object -> add.accept(object.key(), "update"));
+        added.forEach(object -> add.accept(object.key(), "create"));
         if (!added.isEmpty()) {
             Map<ObjectKey, JsonNode> found = find(endpoint, added);
             added.stream()
                     .filter(object -> found.containsKey(object.key()))
-                    .forEach(object -> verbs.put(
-                            object.key(), Adoption.verb(object, Objects.requireNonNull(found.get(object.key())))));
+                    .forEach(object -> lines.put(
+                            object.key(), Adoption.line(object, Objects.requireNonNull(found.get(object.key())))));
         }
         // One database cannot tell a site that moves from one that is deleted. The effects of the change do.
         if (deletes.stream().noneMatch(key -> key.kind().equals(Core.CONNECTION))) {
-            deletes.forEach(key -> verbs.put(key, "delete"));
+            deletes.forEach(key -> add.accept(key, "delete"));
         }
-        var text = new StringBuilder();
-        verbs.forEach((key, verb) ->
-                text.append(verb).append(" subscriber ").append(key.name()).append('\n'));
-        return Optional.of(text.toString());
+        return Optional.of(lines.values().stream().map(line -> line + "\n").collect(Collectors.joining()));
     }
 
     @Override

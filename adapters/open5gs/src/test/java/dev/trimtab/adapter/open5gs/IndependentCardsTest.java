@@ -131,6 +131,7 @@ class IndependentCardsTest extends DatabaseFixture {
         edit(2, Updates.set("slice.0.session.0.ue.ipv4", "10.45.0.9"));
         edit(3, Updates.set("ambr.downlink", BsonDocument.parse("{value: 3, unit: 2}")));
         edit(4, Updates.set("slice.0.session.0.ambr.uplink", BsonDocument.parse("{value: 7, unit: 2}")));
+        edit(1, Updates.set("ambr.uplink", BsonDocument.parse("{value: 2, unit: 3}")));
         List<String> before = documents();
 
         acme.set("/device-group/0/mbr", "{'uplink': '5000'}");

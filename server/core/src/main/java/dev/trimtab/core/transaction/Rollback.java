@@ -48,6 +48,7 @@ import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.ContainerNode;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -249,19 +250,43 @@ final class Rollback {
             return;
         }
         List<Edit> edits = new ArrayList<>();
-        for (Edit edit : change.requestedEdits()) {
-            if (isStillAsLeft(edit, present) || isStillAsRendered(edit, change, present)) {
-                edits.add(edit);
-            } else if (!keepsNewer) {
-                edits.add(edit); // the caller's rights are checked before a conflict is told
-                conflicts.add(new Place(target, edit.path()));
-            }
-        }
+        change.requestedEdits().forEach(edit -> collect(edit, change, present, edits));
         // What was put goes first, the last one first: entries that the user orders come back at the end, in their
         // order.
         Stream<Edit> puts = edits.reversed().stream().filter(Edit.Put.class::isInstance);
         Stream<Edit> deletes = edits.stream().filter(Edit.Delete.class::isInstance);
         undo(target, Stream.concat(puts, deletes), Optional.of(present));
+    }
+
+    private void collect(Edit edit, TargetChange change, TargetSnapshot present, List<Edit> edits) {
+        if (isStillAsLeft(edit, present) || isStillAsRendered(edit, change, present)) {
+            edits.add(edit);
+            return;
+        }
+        List<Edit> parts = parts(edit, present);
+        parts.forEach(part -> collect(part, change, present, edits));
+        if (parts.isEmpty() && !keepsNewer) {
+            edits.add(edit); // the caller's rights are checked before a conflict is told
+            conflicts.add(new Place(present.target(), edit.path()));
+        }
+    }
+
+    /** A container without presence only groups its children, so what later transactions have put beside them is no conflict. Empty for other nodes. */
+    private static List<Edit> parts(Edit edit, TargetSnapshot present) {
+        Instance at = PathResolver.resolve(present.model(), present.canonical(edit.path()));
+        if (at.schema().kind() != SchemaNode.Kind.CONTAINER
+                || at.schema().presence()
+                || !(present.read(at.id()).orElse(null) instanceof ContainerNode now)) {
+            return List.of();
+        }
+        ContainerNode empty = ImmutableNodes.newContainerBuilder()
+                .withNodeIdentifier(now.name())
+                .build();
+        return switch (edit) {
+            case Edit.Put put -> TreeEdits.edits(at, empty, TreeEdits.decode(present.model(), at, put.json()));
+            case Edit.Delete delete ->
+                TreeEdits.edits(at, TreeEdits.decode(present.model(), at, delete.before()), empty);
+        };
     }
 
     /** Whether the renderer wrote at the same place in the same transaction, and all of that place is as it left it. */

@@ -147,4 +147,9 @@ public final class UserOrder {
         byPath.forEach((path, entry) -> arranged.add(named.contains(path) ? next.next() : entry));
         return arranged;
     }
+
+    /** Whether an order has some of these entries the other way round. */
+    public static boolean isOther(List<Match> entries, List<String> order) {
+        return !arranged(entries, order).equals(entries);
+    }
 }

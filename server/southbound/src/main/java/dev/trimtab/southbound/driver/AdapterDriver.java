@@ -200,7 +200,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
             releases.enrol(context.id().target(), context.connection(), backend);
             isEnrolled = true;
         }
-        TargetSnapshot next = sequence.next(goal.to());
+        TargetSnapshot next = sequence.next(goal.to(), () -> gate.cut(goal));
         return next.revision().equals(goal.to().revision())
                 ? goal
                 : new Goal(next, goal.waiting().upTo(next), goal.followsSteps(), goal.known(), goal.now());
@@ -264,10 +264,14 @@ final class AdapterDriver implements Driver, AutoCloseable {
                 && (goal.isRepeated(context) || goal.known().applied() != null)) {
             return differences(confirmed, goal.known().applied() == null);
         }
-        Set<Path> notAsConfirmed =
-                differences(confirmed, true).stream().map(Edit::path).collect(Collectors.toSet());
-        return differences(goal.to(), true).stream()
-                .filter(edit -> notAsConfirmed.contains(edit.path()))
+        List<Edit> notAsConfirmed = differences(confirmed, true);
+        if (!backend.features().reportsDeliveries()) {
+            return notAsConfirmed; // the comparison after the correction leaves out what was not written
+        }
+        Set<Path> notAsNext =
+                differences(goal.to(), true).stream().map(Edit::path).collect(Collectors.toSet());
+        return notAsConfirmed.stream()
+                .filter(edit -> notAsNext.contains(edit.path()))
                 .toList();
     }
 
@@ -310,9 +314,14 @@ final class AdapterDriver implements Driver, AutoCloseable {
     /** An adapter leaves alone what it cannot understand, and corrects the rest even if it refuses some objects. */
     @Override
     public List<Edit> corrected(Goal goal, Plan plan, boolean isRefused) {
-        if (plan.corrected().isEmpty()
-                || backend.features().reportsDeliveries()
-                || !(observe(goal.to(), isRefused || goal.known().hasRefused()) instanceof Observed.Compared left)) {
+        if (plan.corrected().isEmpty() || backend.features().reportsDeliveries()) {
+            return Driver.super.corrected(goal, plan, isRefused);
+        }
+        TargetSnapshot before = plan.from().isEmpty() ? goal.to() : plan.from().getFirst();
+        boolean isUnsent = isRefused
+                || goal.known().hasRefused()
+                || !before.revision().equals(goal.to().revision());
+        if (!(observe(before, isUnsent) instanceof Observed.Compared left)) {
             return Driver.super.corrected(goal, plan, isRefused);
         }
         Set<Edit> remaining = Set.copyOf(left.correctable(true));

@@ -18,7 +18,9 @@ import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.SentRevisions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,18 @@ final class ConfirmationGate {
 
     boolean undoImports(List<LoggedChange> changes) {
         return !changes.isEmpty() && changes.stream().allMatch(one -> onlyReleases(one.lineage()));
+    }
+
+    /** Where a goal is cut, so that the undo of an import goes out by itself. The adapter could not tell its objects from others otherwise. */
+    Optional<Revision> cut(Goal goal) {
+        Revision from = revisions.confirmed().map(TargetSnapshot::revision).orElse(Revision.NONE);
+        List<LoggedChange> changes =
+                marks.hasUndo(goal.to().target(), from, goal.to().revision()) ? goal.changes(context) : List.of();
+        return IntStream.range(1, changes.size())
+                .filter(i -> onlyReleases(changes.get(i).lineage())
+                        != onlyReleases(changes.getFirst().lineage()))
+                .mapToObj(i -> changes.get(i - 1).revision())
+                .findFirst();
     }
 
     /** The policy {@code adopt} would take in again what the undo of an import leaves. Any thread may ask. */

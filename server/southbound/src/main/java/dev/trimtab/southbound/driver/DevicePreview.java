@@ -14,6 +14,7 @@ import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.OptionalReads;
@@ -102,7 +103,12 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                         .filter(_ -> !next.equals(Optional.of(node.text())));
             case ABSENT -> Stream.of("! " + node.path() + " is missing on the device");
             case UNKNOWN -> Stream.of("! " + node.path() + " cannot be saved, so an undo will leave it as it is");
-            case ENTRY, ORDER -> Stream.empty();
+            case ORDER ->
+                Stream.of("! " + node.path() + " has another order on the device")
+                        .filter(_ -> UserOrder.isOther(
+                                Nodes.at(present, node.path()),
+                                node.text().lines().toList()));
+            case ENTRY -> Stream.empty();
         };
     }
 

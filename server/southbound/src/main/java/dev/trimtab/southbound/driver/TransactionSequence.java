@@ -8,6 +8,8 @@ import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.records.SentRevisions;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Gives a backend that asks for it each transaction in a Set of its own, with its author and comment. A refused transaction goes with the
@@ -27,12 +29,16 @@ final class TransactionSequence {
         this.log = context.log();
     }
 
-    /** The next configuration to send on the way to {@code intended}. Never older than one that the backend may have. */
-    TargetSnapshot next(TargetSnapshot intended) {
-        boolean isWanted = backend.features().wantsEachTransaction();
-        backlog.keepSnapshots(isWanted);
-        if (!isWanted) {
-            return intended;
+    /**
+     * The next configuration to send on the way to {@code intended}. Never older than one that the backend may have.
+     *
+     * @param cut gives the revision, if any, after which the other backends get a new Set
+     */
+    TargetSnapshot next(TargetSnapshot intended, Supplier<Optional<Revision>> cut) {
+        if (backend.features().wantsEachTransaction()) {
+            backlog.keepSnapshots(true);
+        } else {
+            raise(cut.get().orElse(intended.revision()));
         }
         revisions.snapshots().forEach(sent -> raise(sent.revision()));
         revisions.confirmed().ifPresent(confirmed -> raise(confirmed.revision().next()));

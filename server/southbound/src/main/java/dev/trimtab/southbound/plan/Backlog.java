@@ -26,7 +26,7 @@ public final class Backlog {
     private static final int CHANGES_MAX = 1000;
 
     private final List<Step> steps = new ArrayList<>();
-    /** The configurations after the steps, for a backend that gets each transaction. A few are kept until that is known. */
+    /** The configurations after the steps, for a backend that gets each transaction. Other adapters have the first few kept. */
     private final NavigableMap<Revision, TargetSnapshot> snapshots = new TreeMap<>();
 
     private int snapshotsMax = 8;

@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.MapEntryNode;
 import org.opendaylight.yangtools.yang.data.spi.node.ImmutableNodes;
 
@@ -79,6 +81,20 @@ public record Restoration(
                 drifted,
                 savings,
                 !unwritten.isEmpty());
+    }
+
+    /** The same with some drift at both ends of the route, so that the change leaves it as it is. */
+    Restoration keeping(List<Node> drift) {
+        if (drift.isEmpty()) {
+            return this;
+        }
+        UnaryOperator<TargetSnapshot> asShown =
+                one -> Nodes.changed(one, draft -> drift.forEach(node -> write(node, draft, one.model())));
+        var kept = new Route(
+                route.from().stream().map(asShown).toList(), asShown.apply(route.to()), route.touched(), false);
+        List<Path> all =
+                Stream.concat(drifted.stream(), drift.stream().map(Node::path)).toList();
+        return new Restoration(kept, restored, released, unrestored, all, savings, hasImport);
     }
 
     public TargetSnapshot withoutReleased(TargetSnapshot sent) {

@@ -49,10 +49,11 @@ final class Ledger extends LedgerView {
     synchronized void noteWanted(URI system, BiPredicate<ObjectKey, Path> isWanted, ChangeInfo change) {
         for (ObjectKey key : List.copyOf(
                 change.isUndo() ? index.at(system).present() : index.at(system).undone())) {
-            change(
-                    key,
-                    entry -> entry.undone(!isWanted.test(key, entry.origin())
-                            && (entry.isUndone() || change.isUndoAt(entry.origin()))));
+            change(key, entry -> {
+                boolean isUndone =
+                        !isWanted.test(key, entry.origin()) && (entry.isUndone() || change.isUndoAt(entry.origin()));
+                return (isUndone && wasImported(key, change) ? entry.adopted() : entry).undone(isUndone);
+            });
         }
     }
 

@@ -161,6 +161,10 @@ record LedgerEntry(
         return new LedgerEntry(system, origin, accepted, settled, borrowed, isGone, requests, identifier, other);
     }
 
+    LedgerEntry adopted() {
+        return adoption == null ? with(Adoption.UNKNOWN) : this;
+    }
+
     /** Changes nothing for an object that the adapter created. */
     LedgerEntry undone(boolean isUndone) {
         return adoption == null ? this : with(new Adoption(adoption.original, isUndone));

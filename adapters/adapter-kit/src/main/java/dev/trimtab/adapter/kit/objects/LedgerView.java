@@ -230,6 +230,11 @@ sealed class LedgerView permits Ledger {
                         .isPresent();
     }
 
+    /** Whether an object that leaves the configuration was there before an import. The adapter may have deleted and made it again since. */
+    static boolean wasImported(ObjectKey key, ChangeInfo change) {
+        return change.undoesImport() && key.kind().isReadable();
+    }
+
     /** As {@link #accepted}, with its system and origin. */
     synchronized Optional<WantedObject> acceptedObject(ObjectKey key) {
         return Optional.ofNullable(entries.get(key))

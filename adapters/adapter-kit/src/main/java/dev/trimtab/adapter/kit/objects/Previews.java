@@ -129,7 +129,8 @@ final class Previews {
 
     private boolean isReleased(ObjectKey key) {
         return ledger.ownership(key)
-                .filter(own -> !own.provenance().isDeletedOnRemoval(change.isUndo() || ledger.isUndone(key)))
+                .filter(own -> Ledger.wasImported(key, change)
+                        || !own.provenance().isDeletedOnRemoval(change.isUndo() || ledger.isUndone(key)))
                 .isPresent();
     }
 

@@ -11,6 +11,7 @@ final class AuditResourceTest {
     @CsvSource({
         "update acme /site, true",
         "read acme, true",
+        "correct acme /site, true",
         "confirm commit 'one' of acme, true",
         "destructive effect of acme at core: gone, true",
         "POST /api/v1/targets/acme/drift, true",
