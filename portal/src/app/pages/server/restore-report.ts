@@ -21,6 +21,9 @@ import { refresh } from '../../ui/refresh';
           <p class="soft">
             Restored from {{ one.source === 'git' ? 'Git' : 'a backup' }} <tt-ago [time]="one.time" />,
             {{ one.held ? 'with' : 'without' }} a hold.
+            @if (one.newestChange; as time) {
+              The backup's newest change was made <tt-ago [time]="time" />.
+            }
           </p>
           <section class="card stack">
             <h2>Who has access</h2>

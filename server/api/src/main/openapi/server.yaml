@@ -212,6 +212,7 @@ components:
       properties:
         time: {type: string, format: date-time, description: When the server was restored; left out if it never was.}
         source: {type: string, enum: [backup, git]}
+        newestChange: {type: string, format: date-time, description: The time of the backup's newest transaction.}
         held: {type: boolean, description: Whether it was restored with a hold.}
         acknowledgedBy: {type: string}
         access:

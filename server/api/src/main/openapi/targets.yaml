@@ -129,7 +129,7 @@ paths:
       description: This also ends a hold after a restore.
       parameters:
         - &free-values {name: free-values, in: query, description: Lets pools allocate the values again that were found on the backend after a restore., schema: {type: boolean}}
-        - &access {name: access, in: query, description: 'Needed after a restore if the drift has `revoked`. With withhold, a transaction first suspends those SIM cards and deletes those accounts.', schema: {type: string, enum: [restore, withhold]}}
+        - &access {name: access, in: query, description: 'Needed at a backend that a restore holds, if the drift has `revoked`. With withhold, a transaction first takes that access away in the configuration too.', schema: {type: string, enum: [restore, withhold]}}
       responses:
         <<: *read-one
         '202':
@@ -142,6 +142,7 @@ paths:
                 required: [target]
                 properties:
                   target: {type: string}
+                  withheld: {type: array, items: {type: string}, description: 'The SIM cards, accounts and keys whose access was withheld.'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/v1/targets/{target}/drift/adopt:
     parameters: [{$ref: '#/components/parameters/target'}]

@@ -12,6 +12,7 @@ import dev.trimtab.contract.server.RestoredBackendDto;
 import dev.trimtab.contract.server.ServerApi;
 import dev.trimtab.contract.targets.DriftDto;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** {@code restore-report}. */
 final class RestoreReportCommand {
@@ -48,10 +49,13 @@ final class RestoreReportCommand {
         }
         var lines = new Lines()
                 .add(
-                        "restored from {} at {}, {} a hold",
-                        report.sourceOr("").equals("git") ? "Git" : "a backup",
+                        "restored at {} from {}, {} a hold",
                         report.time(),
-                        report.heldOr(false) ? "with" : "without");
+                        report.sourceOr("").equals("git") ? "Git" : "a backup",
+                        report.heldOr(false) ? "with" : "without")
+                .addEach(
+                        "the backup's newest change is of {}",
+                        Stream.ofNullable(report.newestChange()).toList());
         var access = new Table("access", "name", "detail");
         report.access().forEach(one -> access.row(one.kind(), one.name(), one.detail()));
         lines.add("")

@@ -128,7 +128,7 @@ public final class TargetCommands {
                 "with --correct: lets pools allocate the values again that were found on the backend after a restore");
         var access = drift.oneOf(
                 "--withhold-access",
-                "with --correct after a restore: first suspends the SIM cards and deletes the accounts that have no access at the backend",
+                "with --correct: first takes over what the backend has revoked, such as SIM cards, accounts, passwords and SSH keys",
                 "--restore-access",
                 "with --correct after a restore: gives them access again");
         var approval = drift.options(new ApprovalOption());
@@ -179,7 +179,10 @@ public final class TargetCommands {
                         Call.of(TargetsApi.CORRECT_DRIFT, name)
                                 .filter("free-values", freeing)
                                 .filter("access", deciding),
-                        _ -> Lines.of("the backend of {} gets the configuration again", name));
+                        answer -> new Lines()
+                                .addEach("access is withheld: {}", answer.withheldOrEmpty())
+                                .add("the backend of {} gets the configuration again", name)
+                                .toList());
             } else {
                 DriftDto found = output.print(api, Call.of(TargetsApi.GET_DRIFT, name), one -> differences(one, name));
                 return found.known()

@@ -42,6 +42,7 @@ import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.hold.Holds;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.Read;
+import dev.trimtab.southbound.observe.Revocation;
 import dev.trimtab.southbound.plan.Backlog;
 import dev.trimtab.southbound.reconcile.Reconciler;
 import dev.trimtab.southbound.records.BackendContext;
@@ -161,6 +162,11 @@ final class BackendController implements Controller {
     boolean onlyReleases(Lineage change) {
         Session running = session;
         return running != null && running.drivers().onlyReleases(change);
+    }
+
+    /** Blocks; see {@link Drivers#revocations}. */
+    Optional<List<Revocation>> revocations(TargetSnapshot configuration) {
+        return Optional.ofNullable(session).flatMap(running -> running.drivers().revocations(configuration));
     }
 
     /** Blocks. */

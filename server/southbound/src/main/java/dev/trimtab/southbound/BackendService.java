@@ -242,12 +242,16 @@ public final class BackendService {
 
     /** The SIM cards and accounts that a correction would give access again, by the last comparison. */
     public List<Path> revoked(Principal principal, TargetId target) {
-        List<Revocation> all = backends.revocations(target).orElse(List.of());
+        return visible(principal, target, backends.lastRevocations(target));
+    }
+
+    private List<Path> visible(Principal principal, TargetId target, List<Revocation> all) {
         if (all.isEmpty()) {
             return List.of();
         }
         return all.stream()
                 .map(Revocation::entry)
+                .distinct()
                 .filter(reads.read(principal, Action.READ, target).visibility()::visible)
                 .toList();
     }
@@ -286,30 +290,30 @@ public final class BackendService {
         WITHHOLD
     }
 
-    /** Gives the backends the configuration again. That needs the right to change all of it. */
-    public void correct(Principal principal, TargetId target, boolean freesValues, Access access) {
+    /** Gives the backends the configuration again. That needs the right to change all of it. Returns the access that is withheld. */
+    public List<Path> correct(Principal principal, TargetId target, boolean freesValues, Access access) {
         VisibleTarget visible = requireChangeOfAll(principal, target);
         requireBackend(target);
-        if (access != Access.RESTORE && backends.isHeldAfterRestore(target)) {
-            withhold(principal, visible, access);
-        }
+        boolean asks = access == Access.WITHHOLD || (access == Access.UNDECIDED && backends.isHeldAfterRestore(target));
+        List<Path> withheld = asks ? withhold(principal, visible, access) : List.of();
         backends.correct(principal, target, freesValues);
+        return withheld;
     }
 
-    private void withhold(Principal principal, VisibleTarget visible, Access access) {
+    private List<Path> withhold(Principal principal, VisibleTarget visible, Access access) {
         TargetId target = visible.view().snapshot().target();
-        var _ = backends.drift(target);
         List<Revocation> revoked = backends.revocations(target)
                 .orElseThrow(() -> new Failure.FailedPrecondition(
                                 "the backend cannot be read now, so it is not known whom a correction would give access again. Wait for it, or accept that with --restore-access")
                         .asException());
+        List<Path> named = visible(principal, target, revoked);
         if (revoked.isEmpty()) {
-            return;
+            return named;
         }
         if (access == Access.UNDECIDED) {
             throw new Failure.FailedPrecondition(
-                            "a correction would give access again to " + StateReport.listed(revoked(principal, target))
-                                    + ". Leave that out with --withhold-access, which suspends such cards and deletes such accounts in the configuration, or allow it with --restore-access")
+                            "a correction would give access again to " + StateReport.listed(named)
+                                    + ". Leave that out with --withhold-access, which takes it away in the configuration too, or allow it with --restore-access")
                     .asException();
         }
         transactions.commit(new Command(
@@ -319,6 +323,7 @@ public final class BackendService {
                 "",
                 Map.of(target, visible.revision()),
                 false));
+        return named;
     }
 
     /**

@@ -60,7 +60,12 @@ public interface Backends {
         return false;
     }
 
-    /** The access that correcting those backends would give back, by their last comparison; empty if one could not be read. */
+    /** The access that a correction after a restore would give back, by the last comparisons. */
+    default List<Revocation> lastRevocations(TargetId target) {
+        return List.of();
+    }
+
+    /** The same, read now from the held backends, or from all if none is held. Empty if one could not be read. */
     default Optional<List<Revocation>> revocations(TargetId target) {
         return Optional.of(List.of());
     }

@@ -257,10 +257,20 @@ public final class Southbound implements Backends, AutoCloseable {
     }
 
     @Override
+    public List<Revocation> lastRevocations(TargetId target) {
+        return controllers.of(target).stream()
+                .flatMap(backend -> backend.watch().stream())
+                .flatMap(watch -> watch.revocations().stream())
+                .distinct()
+                .toList();
+    }
+
+    @Override
     public Optional<List<Revocation>> revocations(TargetId target) {
+        boolean isHeld = isHeldAfterRestore(target);
         List<Optional<List<Revocation>>> all = controllers.of(target).stream()
-                .filter(backend -> holds.has(backend.id()))
-                .map(backend -> backend.watch().flatMap(DriftWatch::revocations))
+                .filter(backend -> !isHeld || holds.has(backend.id()))
+                .map(backend -> backend.revocations(targets.require(target).snapshot()))
                 .toList();
         return all.contains(Optional.<List<Revocation>>empty())
                 ? Optional.empty()

@@ -95,7 +95,7 @@ class UndoTest {
                         router.server.service().rollbacks().rollBack(TestServer.ADMIN, change.index(), "", true)))
                 .contains("1400 returns");
 
-        assertThat(router.result(router.undo(change)).message()).contains("earlier value");
+        assertThat(router.result(router.undo(change)).message()).contains("its own value");
         assertThat(router.device().at(PORT + "/mtu")).isEqualTo("1400");
         router.awaitState("drifted");
     }

@@ -16,6 +16,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.feed.SystemSection;
 import dev.trimtab.core.log.Table;
 import dev.trimtab.core.log.backup.LastRestore;
+import dev.trimtab.core.log.history.TransactionCodec;
 import dev.trimtab.core.read.DataNode;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.core.transaction.PendingCommit;
@@ -26,6 +27,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.Backends;
 import dev.trimtab.workflow.runtime.Instance;
 import dev.trimtab.workflow.runtime.Workflows;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /api/v1/restore-report}: what a restore has brought back, for administrators. */
 record RestoreReportResource(
@@ -49,9 +52,17 @@ record RestoreReportResource(
                 .map(last -> new RestoreReportDto(access(principal), paused(last), backends(principal))
                         .withTime(last.time())
                         .withSource(last.isFromGit() ? "git" : "backup")
+                        .withNewestChange(last.isFromGit() ? null : newestChange(last))
                         .withHeld(last.holds())
                         .withAcknowledgedBy(Dtos.nullIfEmpty(last.acknowledgedBy())))
                 .orElseGet(() -> new RestoreReportDto(List.of(), List.of(), List.of()));
+    }
+
+    private @Nullable Instant newestChange(LastRestore last) {
+        return kernel.store()
+                .transaction(kernel.store().indexes().previous(last.firstTransaction()))
+                .map(stored -> TransactionCodec.decode(stored).time())
+                .orElse(null);
     }
 
     RestoreReportDto resume(Call<?> call) {

@@ -137,7 +137,8 @@ public record Command(
                 source,
                 confirmation,
                 changes,
-                Map.copyOf(Maps.transformValues(changes, Lineage::undoOf)));
+                Map.copyOf(Maps.transformValues(
+                        changes, change -> Lineage.undoOf(change, source == Source.COMPENSATION))));
     }
 
     public Command withLineages(Map<TargetId, Lineage> others) {

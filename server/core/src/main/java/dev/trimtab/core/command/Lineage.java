@@ -11,18 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param undone the revision that an undo takes back; {@link Revision#NONE} if it names none, as a Git revert
  * @param importedFrom the backend that the values were read from, also for the undo of that; empty if unknown, and null for other changes
  * @param isTimed whether it was made as a confirmed commit
+ * @param keepsDrift whether it is an undo that nobody has previewed. It leaves a value that somebody has set at the device since
  */
 public record Lineage(
-        boolean isUndo, Revision undone, @Nullable String importedFrom, boolean isTimed) {
-    public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false);
-    public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false);
+        boolean isUndo, Revision undone, @Nullable String importedFrom, boolean isTimed, boolean keepsDrift) {
+    public static final Lineage NONE = new Lineage(false, Revision.NONE, null, false, false);
+    public static final Lineage UNDO = new Lineage(true, Revision.NONE, null, false, false);
 
     public static Lineage importFrom(String backend) {
-        return new Lineage(false, Revision.NONE, backend, false);
+        return new Lineage(false, Revision.NONE, backend, false, false);
     }
 
-    static Lineage undoOf(TargetChange change) {
-        return new Lineage(true, change.revision(), change.lineage().importedFrom(), false);
+    static Lineage undoOf(TargetChange change, boolean keepsDrift) {
+        return new Lineage(true, change.revision(), change.lineage().importedFrom(), false, keepsDrift);
     }
 
     /** Releases before 0.6.0 stored none. Their default comments tell it. */
@@ -39,14 +40,15 @@ public record Lineage(
     }
 
     Lineage timed() {
-        return new Lineage(isUndo, undone, importedFrom, true);
+        return new Lineage(isUndo, undone, importedFrom, true, keepsDrift);
     }
 
     /** The stored form. */
     public String text() {
         return ((isUndo ? " undo=" + undone.value() : "")
                         + (importedFrom == null ? "" : " import=" + importedFrom)
-                        + (isTimed ? " timed=true" : ""))
+                        + (isTimed ? " timed=true" : "")
+                        + (keepsDrift ? " keeps-drift=true" : ""))
                 .strip();
     }
 
@@ -57,6 +59,7 @@ public record Lineage(
                 words.containsKey("undo"),
                 new Revision(Long.parseLong(words.getOrDefault("undo", "0"))),
                 words.get("import"),
-                words.containsKey("timed"));
+                words.containsKey("timed"),
+                words.containsKey("keeps-drift"));
     }
 }

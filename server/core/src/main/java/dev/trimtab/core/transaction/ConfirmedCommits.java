@@ -240,14 +240,20 @@ public final class ConfirmedCommits {
         return seen(principal, find(principal, wanted.id(), target));
     }
 
-    /** Undoes the change now; after a failed undo, as an ordinary rollback. Fails as {@link #confirm} does, or as the undo does. */
+    /** Undoes the change now; after a failed undo, as an ordinary rollback. After a restore, what was changed or adopted since stays. Fails as {@link #confirm} does, or as the undo does. */
     public CommitResult cancel(Principal principal, String id, @Nullable TargetId target) {
         try {
             Stored stored = allowed(principal, Kind.CANCEL, id, target, Duration.ZERO);
             CommitRecord.FailedUndo failed = stored.commit().failed();
             return failed == null
                     ? undo(stored, Source.CANCELLATION, principal, "was cancelled")
-                    : transactions.rollbacks().rollBack(principal, failed.transaction(), "", false);
+                    : transactions
+                            .rollbacks()
+                            .rollBack(
+                                    new RollbackCommand(principal, failed.transaction(), "", "", false),
+                                    null,
+                                    failed.cause() == PendingCommit.Cause.RESTORE,
+                                    () -> false);
         } catch (RecordChangedException _) {
             return cancel(principal, id, target);
         } catch (FailureException e) {

@@ -71,9 +71,17 @@ public final class RollbackService {
     /** The same as a confirmed commit, unless {@code confirmation} is null. */
     public CommitResult rollBack(
             RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
+        return rollBack(request, confirmation, false, abandoned);
+    }
+
+    CommitResult rollBack(
+            RollbackCommand request,
+            @Nullable Confirmation confirmation,
+            boolean keepsNewer,
+            BooleanSupplier abandoned) {
         for (int i = 0; i < attemptsMax; i++) {
             try {
-                return tryToRollBack(request, confirmation, abandoned);
+                return tryToRollBack(request, confirmation, keepsNewer, abandoned);
             } catch (FailureException e) {
                 if (!(e.failure() instanceof Failure.Conflict)) {
                     throw e;
@@ -81,17 +89,20 @@ public final class RollbackService {
                 // Somebody changed a target just now. Whether that is in the way is looked at again.
             }
         }
-        return tryToRollBack(request, confirmation, abandoned);
+        return tryToRollBack(request, confirmation, keepsNewer, abandoned);
     }
 
     private CommitResult tryToRollBack(
-            RollbackCommand request, @Nullable Confirmation confirmation, BooleanSupplier abandoned) {
+            RollbackCommand request,
+            @Nullable Confirmation confirmation,
+            boolean keepsNewer,
+            BooleanSupplier abandoned) {
         var key = IdempotencyKey.of(request);
         Optional<CommitResult> earlier =
                 key.isNone() ? Optional.empty() : transactions.earlier(request.principal(), key.text());
         if (earlier.isEmpty()) {
             CommitResult result = transactions.commit(
-                    undoing(request).awaiting(confirmation), key, AuditEvent.Action.ROLLBACK, abandoned);
+                    undoing(request, keepsNewer).awaiting(confirmation), key, AuditEvent.Action.ROLLBACK, abandoned);
             Rollback.noteUndone(request.index(), result, store);
             if (!request.dryRun()) {
                 transactions.confirmedCommits().undone(request.index());

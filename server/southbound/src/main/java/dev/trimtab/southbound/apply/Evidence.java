@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param differing the nodes that it has otherwise than they were sent
  * @param unknown the nodes that it does not show, or whose values cannot be read
  * @param leftBehind the deleted nodes that it has, or may have
- * @param drifted the configured nodes at which an undo has given it its own value back
+ * @param drifted the configured nodes at which it keeps its own value, or has got that back
  * @param isUnread whether it could not be read back
  */
 public record Evidence(
@@ -92,8 +92,7 @@ public record Evidence(
             parts.add(StateReport.NOT_SHOWN + StateReport.listed(unknown));
         }
         if (!drifted.isEmpty()) {
-            parts.add(
-                    "the device has its earlier value, and not the configured one, at " + StateReport.listed(drifted));
+            parts.add("the device keeps its own value, and not the configured one, at " + StateReport.listed(drifted));
         }
         if (isUnread) {
             parts.add("the device has confirmed it, and could not be read back");

@@ -74,7 +74,7 @@ public final class DriftWatch implements Controller {
     private final Duration interval;
     private final Drivers drivers;
     private volatile Checked last;
-    private volatile Optional<List<Revocation>> revoked = Optional.empty();
+    private volatile List<Revocation> revoked = List.of();
 
     /** The drift that the policy has seen last. */
     private @Nullable Drift settled;
@@ -227,7 +227,8 @@ public final class DriftWatch implements Controller {
             int before = failures;
             try {
                 auditOwnCorrections();
-                pause = hold.isOn() ? compareHeld() : compare(appliesPolicy);
+                pause = hold.isOn() ? compareWhole() : compare(appliesPolicy);
+                revoked = findRevoked();
                 nextCheck = appliesPolicy ? System.nanoTime() + pause.toNanos() : nextCheck;
                 failed = false;
                 supervision.succeeded();
@@ -356,15 +357,11 @@ public final class DriftWatch implements Controller {
         return failure == Cause.NO_ANSWER ? retryPause(++failures) : interval;
     }
 
-    /** Whatever the drift policy, nothing is corrected or adopted. */
-    private Duration compareHeld() {
-        try {
-            return compareWhole();
-        } finally {
-            revoked = hold.isAfterRestore()
-                    ? drivers.revocations(context.targets().require(target).snapshot())
-                    : Optional.of(List.of());
-        }
+    private List<Revocation> findRevoked() {
+        return hold.isAfterRestore() || (last.count() > 0 && hold.awaitsReview())
+                ? drivers.revocations(context.targets().require(target).snapshot())
+                        .orElse(List.of())
+                : List.of();
     }
 
     /** The result of the last comparison. */
@@ -372,11 +369,12 @@ public final class DriftWatch implements Controller {
         return last;
     }
 
-    /** What a correction would give access again, by the last comparison; empty if that is unknown. */
-    public Optional<List<Revocation>> revocations() {
+    /** What a correction would give access again, by the last comparison after a restore. */
+    public List<Revocation> revocations() {
         return revoked;
     }
 
+    /** Whatever the drift policy, nothing is corrected or adopted. */
     private Duration compareWhole() {
         if (backend.session() == 0 || !hold.isComparable()) {
             return skip(hold.isComparable() ? "there is no connection" : "the target is not restored", interval);
@@ -387,10 +385,7 @@ public final class DriftWatch implements Controller {
                 .filter(one -> one.model().equals(now.model()))
                 .orElse(now);
         // A change that waited at the time of the backup may have been undone since.
-        List<Edit> unsent = context.log().between(Optional.of(confirmed.revision()), now, Map.of()).stream()
-                .filter(change -> hold.isRestored(change.transaction()))
-                .flatMap(change -> change.edits().stream())
-                .toList();
+        List<Edit> unsent = hold.unsentInBackup(context.log(), confirmed, now);
         TargetSnapshot given = unsent.isEmpty() ? confirmed : now;
         Duration pause = switch (Observed.of(() -> drivers.get().observe(given, true))) {
             case Observed.Compared compared -> {

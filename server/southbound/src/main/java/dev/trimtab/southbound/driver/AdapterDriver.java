@@ -18,6 +18,7 @@ import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.backend.Inspection;
 import dev.trimtab.southbound.backend.Systems;
 import dev.trimtab.southbound.diff.Difference;
+import dev.trimtab.southbound.hold.Hold;
 import dev.trimtab.southbound.observe.DeviceComparison;
 import dev.trimtab.southbound.observe.DeviceConfiguration;
 import dev.trimtab.southbound.observe.DeviceReads;
@@ -56,6 +57,7 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     private final Backlog backlog;
     private final Releases releases;
+    private final Hold hold;
     private final ChangePlanner planner;
     private final ChangeSender sender;
     private final ResultRecorder recorder;
@@ -66,7 +68,8 @@ final class AdapterDriver implements Driver, AutoCloseable {
 
     private boolean isEnrolled;
 
-    AdapterDriver(Drivers.Parts parts, Releases releases) {
+    AdapterDriver(Drivers.Parts parts, Releases releases, Hold hold) {
+        this.hold = hold;
         this.context = parts.context();
         this.backend = parts.backend();
         this.backlog = parts.backlog();
@@ -257,7 +260,9 @@ final class AdapterDriver implements Driver, AutoCloseable {
     /** An object may be as the confirmed or as the next configuration has it. Only what is neither is drift. */
     private List<Edit> drift(Goal goal) {
         TargetSnapshot confirmed = context.sent().confirmed().orElse(null);
-        if (!goal.waiting().whole() || confirmed == null) {
+        boolean followsRestore =
+                goal.known().applied() == null && !backend.features().reportsDeliveries() && hold.awaitsReview();
+        if (!(goal.waiting().whole() || followsRestore) || confirmed == null) {
             return List.of();
         }
         if (!goal.known().hasRefused()

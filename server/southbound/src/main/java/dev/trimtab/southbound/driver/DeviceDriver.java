@@ -105,7 +105,8 @@ final class DeviceDriver implements Driver {
     @Override
     public List<Revocation> revocations(TargetSnapshot configuration)
             throws BackendRefusedException, BackendUnavailableException {
-        return DeviceAccounts.missing(configuration, new DeviceReads(backend));
+        var device = new DeviceReads(backend);
+        return DeviceAccounts.revoked(configuration, device, () -> planner.observe(configuration, false, device));
     }
 
     @Override
@@ -200,7 +201,9 @@ final class DeviceDriver implements Driver {
     public Optional<Outcome.Waiting> obstacle(Goal goal) throws BackendUnavailableException {
         return deadline(goal)
                 .filter(time -> !time.isAfter(goal.now()))
-                .map(_ -> new Outcome.Waiting("the commit was not confirmed in time; the device waits for its undo"));
+                .map(
+                        _ -> new Outcome.Waiting(
+                                "the timer of an unconfirmed commit has ended or was stopped; the device waits for its undo or confirmation, see 'trimtab pending'"));
     }
 
     @Override

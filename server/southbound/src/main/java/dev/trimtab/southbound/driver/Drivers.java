@@ -25,6 +25,7 @@ public final class Drivers implements AutoCloseable {
     private final DeviceDriver device;
     private final AdapterDriver adapter;
     private final Releases releases;
+    private final Hold hold;
 
     /** The last session in which the backend has named its modules. */
     private volatile Identity identity = new Identity(-1, false);
@@ -37,9 +38,10 @@ public final class Drivers implements AutoCloseable {
     public Drivers(Parts parts, SetAside setAside, Releases releases, Hold hold) {
         this.context = parts.context();
         this.releases = releases;
+        this.hold = hold;
         this.backend = parts.backend();
         this.device = new DeviceDriver(parts, setAside, hold);
-        this.adapter = new AdapterDriver(parts, releases);
+        this.adapter = new AdapterDriver(parts, releases, hold);
     }
 
     /** Blocks until the backend has answered once in this session. */
@@ -66,7 +68,7 @@ public final class Drivers implements AutoCloseable {
         return adapter.onlyReleases(change);
     }
 
-    /** The access that a configuration would give back; empty if that cannot be read. What the backend never got is not revoked. */
+    /** The access that a configuration would give back; empty if that cannot be read. What was configured since the restore is not revoked. */
     public Optional<List<Revocation>> revocations(TargetSnapshot configuration) {
         if (backend.session() == 0
                 && context.connection().adapter() == null
@@ -74,13 +76,14 @@ public final class Drivers implements AutoCloseable {
                 && DeviceAccounts.of(configuration).isEmpty()) {
             return Optional.of(List.of());
         }
-        TargetSnapshot given = context.sent()
+        TargetSnapshot confirmed = context.sent()
                 .confirmed()
                 .filter(one -> one.model().equals(configuration.model()))
                 .orElse(configuration);
+        TargetSnapshot given = Nodes.written(confirmed, hold.unsentInBackup(context.log(), confirmed, configuration));
         try {
             return Optional.of(get().revocations(configuration).stream()
-                    .filter(one -> !Nodes.at(given, one.entry()).isEmpty())
+                    .filter(one -> one.isOf(given, configuration))
                     .toList());
         } catch (BackendRefusedException | BackendUnavailableException _) {
             return Optional.empty();

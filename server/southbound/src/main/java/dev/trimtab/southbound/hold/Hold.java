@@ -12,9 +12,12 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.records.BackendRecords;
+import dev.trimtab.southbound.records.ChangeLog;
 import dev.trimtab.southbound.state.Cause;
 import dev.trimtab.southbound.state.StateReport;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,7 @@ public final class Hold {
     /** The stored location of a device that must be compared wherever it is. */
     private static final String NOWHERE = "";
 
+    private final ConfigStore store;
     private final Table<Holds.Entry> table;
 
     /** Where each backend was when it was last trusted. */
@@ -58,6 +62,7 @@ public final class Hold {
             BackendId backend,
             ConnectionSettings connection,
             StateReport report) {
+        this.store = store;
         this.table = table;
         this.locations = new Table<>(store, BackendRecords.LOCATIONS, Codec.TEXT);
         this.id = Holds.id(backend);
@@ -101,9 +106,21 @@ public final class Hold {
         return reason == Reason.RESTORE;
     }
 
-    /** Whether a transaction came back with the restore that holds the backend. */
-    public boolean isRestored(long transaction) {
-        return isAfterRestore() && transaction < restoredAt;
+    /** Whether the server was restored, with a hold or without, and nobody has acknowledged the report yet. */
+    public boolean awaitsReview() {
+        return LastRestore.of(store)
+                .filter(last -> last.acknowledgedBy().isEmpty())
+                .isPresent();
+    }
+
+    /** The edits that waited for the backend in the backup whose restore holds it. */
+    public List<Edit> unsentInBackup(ChangeLog log, TargetSnapshot confirmed, TargetSnapshot now) {
+        return !isAfterRestore()
+                ? List.of()
+                : log.between(Optional.of(confirmed.revision()), now, Map.of()).stream()
+                        .filter(change -> change.transaction() < restoredAt)
+                        .flatMap(change -> change.edits().stream())
+                        .toList();
     }
 
     /** A target that is not restored is empty by accident, so no comparison says anything. */

@@ -4,12 +4,17 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The accounts and SSH keys of a device, in OpenConfig, RFC 7317, SR Linux, Junos and IOS XE. */
@@ -23,6 +28,8 @@ public final class DeviceAccounts {
                     "/native/username")
             .map(Path::parse)
             .toList();
+
+    private static final Pattern CREDENTIAL = Pattern.compile("password|secret|key");
 
     private DeviceAccounts() {}
 
@@ -41,8 +48,13 @@ public final class DeviceAccounts {
         }
     }
 
-    /** The configured ones that the device lacks. */
-    public static List<Revocation> missing(TargetSnapshot configuration, DeviceReads reads)
+    /**
+     * The configured ones that the device lacks, and their passwords and keys that it has replaced or deleted.
+     *
+     * @param comparison compares the device with the configuration
+     */
+    public static List<Revocation> revoked(
+            TargetSnapshot configuration, DeviceReads reads, Supplier<Observed> comparison)
             throws BackendRefusedException, BackendUnavailableException {
         List<Instance> accounts = of(configuration);
         if (accounts.isEmpty()) {
@@ -50,12 +62,34 @@ public final class DeviceAccounts {
         }
         PresentTree present =
                 reads.at(accounts.stream().map(one -> one.path().parent()).toList(), configuration);
-        return ChangedPaths.outermost(accounts.stream()
-                        .filter(one -> present.tree().readNode(one.id()).isEmpty() && !present.isUnreadable(one.path()))
-                        .map(Instance::path)
-                        .toList())
-                .stream()
-                .map(path -> new Revocation(path, ""))
+        Set<Path> missing = Set.copyOf(accounts.stream()
+                .filter(one -> present.tree().readNode(one.id()).isEmpty() && !present.isUnreadable(one.path()))
+                .map(Instance::path)
+                .toList());
+        Set<Path> all = accounts.stream().map(Instance::path).collect(Collectors.toSet());
+        List<Edit> edits = comparison.get() instanceof Observed.Compared found ? found.edits() : List.of();
+        Stream<Revocation> credentials = edits.stream()
+                .map(Edit::path)
+                .filter(path -> ChangedPaths.isWithin(path, all)
+                        && !ChangedPaths.isWithin(path, missing)
+                        && isCredential(configuration, path))
+                .map(path -> new Revocation(
+                        path, present.json(configuration.model(), path).orElse("")))
+                .filter(one -> !HashedLeaves.isMask(one.json()));
+        return Stream.concat(
+                        ChangedPaths.outermost(accounts.stream()
+                                        .map(Instance::path)
+                                        .filter(missing::contains)
+                                        .toList())
+                                .stream()
+                                .map(path -> new Revocation(path, "")),
+                        credentials)
                 .toList();
+    }
+
+    private static boolean isCredential(TargetSnapshot configuration, Path path) {
+        return CREDENTIAL.matcher(path.elements().getLast().name()).find()
+                && Nodes.at(configuration, path).stream()
+                        .anyMatch(node -> Nodes.isValue(node.instance().schema()));
     }
 }

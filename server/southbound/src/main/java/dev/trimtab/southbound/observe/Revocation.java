@@ -1,9 +1,11 @@
 package dev.trimtab.southbound.observe;
 
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import dev.trimtab.southbound.diff.Nodes;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -15,6 +17,13 @@ public record Revocation(Path path, String json) {
     /** The card or the account. */
     public Path entry() {
         return json.isEmpty() ? path : path.parent();
+    }
+
+    /** Whether it is about what one configuration gave, and no later change has set the leaf anew. */
+    public boolean isOf(TargetSnapshot given, TargetSnapshot now) {
+        return !Nodes.at(given, entry()).isEmpty()
+                && Nodes.at(now, path).stream()
+                        .allMatch(node -> !Nodes.isValue(node.instance().schema()) || Nodes.isIn(given, node));
     }
 
     public Operation operation(TargetId target) {

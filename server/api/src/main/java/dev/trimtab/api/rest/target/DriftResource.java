@@ -73,8 +73,10 @@ public record DriftResource(BackendService backends, Changes changes) {
     }
 
     public CorrectionDto correct(Call<?> call) {
-        backends.correct(call.principal(), call.target(), call.query().truth("free-values", false), access(call));
-        return new CorrectionDto(call.target().value());
+        List<Path> withheld = backends.correct(
+                call.principal(), call.target(), call.query().truth("free-values", false), access(call));
+        return new CorrectionDto(call.target().value())
+                .withWithheld(Dtos.nullIfEmpty(Dtos.each(withheld, Path::toString)));
     }
 
     public void adopt(Call<?> call) {

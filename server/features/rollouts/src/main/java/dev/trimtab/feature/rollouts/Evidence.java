@@ -135,7 +135,7 @@ final class Evidence {
             return new Report("unknown", "it cannot be read whether the change is in effect", false);
         }
         return isConfirmed
-                ? READY
+                ? new Report("ready", answer == null ? "" : answer.message(), true)
                 : new Report("progressing", "the backend has not confirmed transaction " + latest(target), false);
     }
 }

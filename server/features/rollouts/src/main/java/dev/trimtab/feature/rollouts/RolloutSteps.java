@@ -167,14 +167,18 @@ public final class RolloutSteps {
         }
         boolean isSoaking = call.memo().has("soakEnds");
         Duration soakTime = subject.policy().soakTime();
-        Instant end = isSoaking
-                ? Instant.parse(call.memo().path("soakEnds").asText())
-                : call.now().plus(soakTime);
-        SoakGate gate = soakGate().alarms(end.minus(soakTime)).bounds();
+        Instant begun =
+                isSoaking ? Instant.parse(call.memo().path("soakEnds").asText()).minus(soakTime) : call.now();
+        // A pause moves this time, since nobody watches the members meanwhile. Their alarms count all the same.
+        Instant watched = Instant.parse(call.memo().path("soakingSince").asText(begun.toString()));
+        Instant end = watched.plus(soakTime);
+        SoakGate gate = soakGate().alarms(begun).bounds();
         if (gate.closed().isPresent()) {
             return atClosedGate(gate, isSoaking, check);
         }
-        next.put("wasReady", true).put("soakEnds", end.toString());
+        next.put("wasReady", true)
+                .put("soakEnds", begun.plus(soakTime).toString())
+                .put("soakingSince", watched.toString());
         if (call.now().isBefore(end)) {
             return await(
                     next.put(RolloutAlarms.PLANNED, true),

@@ -169,10 +169,14 @@ public final class SshDialer implements AutoCloseable {
                     },
                     e);
         }
-        session.waitFor(EnumSet.of(ClientSessionEvent.WAIT_AUTH, ClientSessionEvent.CLOSED), timeout);
+        var events = session.waitFor(EnumSet.of(ClientSessionEvent.WAIT_AUTH, ClientSessionEvent.CLOSED), timeout);
         if (contact.shown().get() == null) {
             boolean isSsh = session.getServerVersion() != null;
+            boolean isSlow = isSsh && !events.contains(ClientSessionEvent.CLOSED);
             session.close(true);
+            if (isSlow) {
+                throw new IOException("no SSH key exchange within " + timeout.toSeconds() + " s");
+            }
             throw new IOException(
                     isSsh
                             ? "the SSH key exchange failed; the device may have only outdated algorithms. The profile netconf-sha1, or the setting connection/netconf/sha1-key-exchange, allows SHA-1"
