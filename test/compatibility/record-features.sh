@@ -127,8 +127,9 @@ add_subscriber() {
     trimtab set --target campus / "$(sed "s/DATABASE/$database/" "$here/input/campus.json")" --wait 60 --comment 'the first subscriber'
 }
 
-# The backup is restored with --hold, and its server runs until it holds an adapter.
+# The backup is restored with --hold, and its server runs until it holds an adapter whose core is down.
 add_hold() {
+    kill "$backends"
     mkdir held
     printf '%s\n' "data = $PWD/held/data" "data-key = $PWD/data.key" 'gnmi-port = 0' 'rest-port = 19080' > "$work/held"
     trimtab restore backup.zip --hold --config "$work/held"

@@ -36,6 +36,7 @@ start_server() {
 
 start_backends() {
     "$JAVA_HOME/bin/java" "-Dtrimtab.home=$home" -cp "$here/target/test-classes:$(<"$here/target/test-class-path")" "$here/Backends.java" "$home" "$work" "$backend_host" > "$work/backends.log" &
+    backends=$!
     "$release/trimtab" sd-core --listen "$backend_host:19400" --data adapter > "$work/adapter.log" 2>&1 &
     adapter=$!
     await grep 'backends are ready' "$work/backends.log"

@@ -29,7 +29,9 @@ enum Release {
     /** Likewise. Its key file and its signing key were changed. */
     FORMAT_6("6caf12a4", 4),
     /** 0.5.0, which has format 6 too. */
-    VERSION_0_5_0("c3c27b8d", 5);
+    VERSION_0_5_0("c3c27b8d", 5),
+    /** On the way to 0.6.0. */
+    FORMAT_7("b2d8159d", 6);
 
     private static final int BLOCK_BYTES = 1 << 16;
 

@@ -66,6 +66,21 @@ class StoredDeliveryTest {
     }
 
     @Test
+    void pausesOfARestoreLastInFormat7(@TempDir Path other) throws IOException {
+        Release.FORMAT_7.unpackStored(other);
+        var settings = Map.of(
+                "data",
+                other.resolve("held/data").toString(),
+                "data-key",
+                other.resolve("data.key").toString());
+
+        try (var server = new CurrentServer(other, settings)) {
+            assertThat(server.get("/api/v1/restore-report").path("paused").findValuesAsText("kind"))
+                    .contains("commit", "workflow");
+        }
+    }
+
+    @Test
     void savedValueReturnsWhenItsInstanceGoes() throws IOException {
         try (var device = NetDevice.start();
                 Relay _ = relay(19339, device.port())) {
