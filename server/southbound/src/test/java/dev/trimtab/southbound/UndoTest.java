@@ -1,5 +1,7 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.core.command.RollbackCommand;
+import org.jspecify.annotations.Nullable;
 import static dev.trimtab.southbound.ConfiguredRouter.PORT;
 import static dev.trimtab.southbound.ConfiguredRouter.ROUTER;
 import static dev.trimtab.southbound.ConfiguredRouter.delete;
@@ -303,5 +305,43 @@ class UndoTest {
 
         assertThat(router.device().at("/net/host")).isEqualTo("\"new\"");
         assertThat(router.device().at(PORT + "/mtu")).isEqualTo("9000");
+    }
+
+    private CommitResult undoUnattended(CommitResult change) {
+        var request = new RollbackCommand(TestServer.ADMIN, change.index(), "", "", false);
+        return router.server.service().commit(router.server.service().rollbacks().undoing(request, true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/net/host, theirs", "/net/host,", "/net/password, $6$theirs", "/net/password,", "/net/port[name=new]/text, theirs"})
+    void unattendedUndoKeepsAndNamesAnEditAtTheDevice(String path, @Nullable String edit) {
+        router.set("/net", "{'host':'old','password':'old'}");
+        CommitResult change = router.set("/net", "{'host':'new','password':'new','port':[{'name':'new','text':'new'},{'name':'mgmt','mtu':9000}]}");
+        if (edit == null) {
+            router.device().remove(path);
+        } else {
+            router.device().configure(path, '"' + edit + '"');
+        }
+        String theirs = router.device().at(path);
+
+        TargetResult undo = router.result(undoUnattended(change));
+
+        assertThat(undo.message()).contains("keeps its own value", path);
+        assertThat(router.device().at(path)).isEqualTo(theirs);
+        assertThat(router.device().at(PORT + "/mtu")).isEqualTo("1500");
+    }
+
+    @Test
+    void unattendedUndoWaitsForADeviceThatCannotBeAsked() {
+        CommitResult change = router.set("/net/host", "'new'");
+        router.device().configure("/net/host", "\"theirs\"");
+        router.device().readsTimeOut = true;
+
+        CommitResult undo = undoUnattended(change);
+        router.awaitState("unreachable");
+        router.device().readsTimeOut = false;
+
+        assertThat(router.result(undo).status()).isEqualTo(Status.APPLIED);
+        assertThat(router.device().at("/net/host")).isEqualTo("\"theirs\"");
     }
 }

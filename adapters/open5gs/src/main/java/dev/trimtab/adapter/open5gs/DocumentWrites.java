@@ -1,5 +1,7 @@
 package dev.trimtab.adapter.open5gs;
 
+import java.util.Objects;
+import java.util.ArrayList;
 import com.google.common.collect.Streams;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.InsertOneModel;
@@ -104,11 +106,10 @@ final class DocumentWrites {
             BsonDocument edited = document.clone();
             setSessions(edited, wanted.sessions());
             DIRECTIONS.forEach((direction, rate) -> {
-                long total = Rates.read(Fields.document(document, "ambr"), direction);
                 if (haveSame(rate, held, wanted)) {
                     keepRates(direction, document, edited);
-                } else if (total > highest(rate, held.sessions()) && total >= highest(rate, wanted.sessions())) {
-                    keepRate(direction, document, edited); // the operator's own, which limits no session
+                } else if (ownTotal(found, held, direction) >= highest(rate, wanted.sessions())) {
+                    keepRate(direction, document, edited);
                 }
             });
             filter.put("slice", new BsonDocument("$eq", document.get("slice", BsonNull.VALUE)));
@@ -131,6 +132,24 @@ final class DocumentWrites {
                 ? Optional.of(new UpdateOneModel<>(
                         Filters.eq(found.document().get("_id")), Updates.max("security.sqn", number)))
                 : Optional.empty();
+    }
+
+    /** The total rate that the operator has set above those of the sessions; 0 if it follows them. */
+    private static long ownTotal(SubscriberDocument found, Subscriber held, String direction) {
+        long total = Rates.read(Fields.document(found.document(), "ambr"), direction);
+        return total > highest(Objects.requireNonNull(DIRECTIONS.get(direction)), held.sessions()) ? total : 0;
+    }
+
+    /** The operator's own total rates that a session reaches. They follow the sessions from then on. */
+    static List<String> lostTotals(SubscriberDocument found, Subscriber held, Subscriber wanted) {
+        List<String> lost = new ArrayList<>();
+        DIRECTIONS.forEach((direction, rate) -> {
+            long total = ownTotal(found, held, direction);
+            if (total > 0 && total <= highest(rate, wanted.sessions())) {
+                lost.add(direction + " " + total + " bit/s");
+            }
+        });
+        return lost.stream().sorted().toList();
     }
 
     private static boolean haveSame(Function<Session, Long> rate, Subscriber held, Subscriber wanted) {

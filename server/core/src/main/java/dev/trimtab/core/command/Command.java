@@ -138,7 +138,7 @@ public record Command(
                 confirmation,
                 changes,
                 Map.copyOf(Maps.transformValues(
-                        changes, change -> Lineage.undoOf(change, source == Source.COMPENSATION))));
+                        changes, Lineage::undoOf)));
     }
 
     public Command withLineages(Map<TargetId, Lineage> others) {

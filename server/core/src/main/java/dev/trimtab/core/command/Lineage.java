@@ -22,8 +22,8 @@ public record Lineage(
         return new Lineage(false, Revision.NONE, backend, false, false);
     }
 
-    static Lineage undoOf(TargetChange change, boolean keepsDrift) {
-        return new Lineage(true, change.revision(), change.lineage().importedFrom(), false, keepsDrift);
+    static Lineage undoOf(TargetChange change) {
+        return new Lineage(true, change.revision(), change.lineage().importedFrom(), false, false);
     }
 
     /** Releases before 0.6.0 stored none. Their default comments tell it. */
@@ -37,6 +37,10 @@ public record Lineage(
     /** Whether it is an import from a backend, or the undo of one. Earlier releases did not store the backend. */
     public boolean isImportAt(String backend) {
         return importedFrom != null && (importedFrom.isEmpty() || importedFrom.equals(backend));
+    }
+
+    public Lineage keepingDrift() {
+        return new Lineage(isUndo, undone, importedFrom, isTimed, true);
     }
 
     Lineage timed() {

@@ -1,5 +1,7 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.core.command.Lineage;
+import java.util.Map;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision.Access;
@@ -126,7 +128,7 @@ public final class RollbackService {
         return undoing(request, false);
     }
 
-    /** The same. With {@code keepsNewer}, a value that has changed since stays, and the rest is undone. */
+    /** The same. With {@code keepsNewer}, a value that has changed since stays, also at a device, and the rest is undone. */
     public Command undoing(RollbackCommand request, boolean keepsNewer) {
         Principal principal = request.principal();
         long index = request.index();
@@ -157,7 +159,7 @@ public final class RollbackService {
                         .decide(principal, Action.READ, place.target())
                         .access(place.path())
                 != Access.NONE);
-        return command;
+        return keepsNewer ? command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), Lineage::keepingDrift))) : command;
     }
 
     /** Undoes a transaction on all targets because the backend of one has refused it, and gives what to tell whoever made it. */

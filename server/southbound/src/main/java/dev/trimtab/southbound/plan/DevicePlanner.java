@@ -17,13 +17,11 @@ import dev.trimtab.southbound.observe.DeviceComparison.Scope;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.Observed;
 import dev.trimtab.southbound.observe.OptionalReads;
-import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.LoggedChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** Plans the changes of a device, for delivery and for previews. Reads the device, and writes nothing. */
 public record DevicePlanner(BackendContext context, Backend backend, long term) {
@@ -51,16 +49,14 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
         boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(context.id()));
         Route route = Route.of(goal, context, hasImport || !context.correctsDrift());
         boolean isWhole = goal.waiting().whole() || (route.isWhole() && !hasImport);
-        Function<List<Path>, Optional<PresentTree>> read =
-                places -> optional.read(() -> reads.beforeWriting(places, goal.to()));
-        var replay = new Replay(context, backend, route, changes, read);
+        var replay = new Replay(context, backend, route, changes, places -> optional.read(() -> reads.beforeWriting(places, goal.to())));
         if (goal.hasForgottenUndo(context, changes)) {
             route.removed().stream()
                     .filter(path -> Nodes.isKnown(goal.to().model(), path))
                     .forEach(replay::leaveAlone);
         }
         Restoration replayed = replay.result(claims, isWhole, writesOldValues);
-        Restoration restoration = replayed.keeping(new ListDrift(context, backend, replayed.route()).find(read));
+        Restoration restoration = replayed.keeping(new KeptDrift(context, backend, replayed.route(), reads).find(changes, optional));
         List<Edit> drift = isWhole ? drift(goal, reads) : List.of();
         Set<Path> deleted = Set.copyOf(context.records().deletions().paths());
         List<Path> unwanted = drift.stream()

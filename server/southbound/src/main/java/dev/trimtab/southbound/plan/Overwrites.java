@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.plan;
 
+import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -170,6 +171,24 @@ record Overwrites(ChangedNodes changed, TargetSnapshot intended, BackendContext 
             return !isMissing.get();
         });
         return isMissing.get() && !context.connection().messages().sendInParts();
+    }
+
+    /** The configured passwords that the device shows neither as they were sent, nor as it did afterwards. They must not be stored. */
+    List<Node> editedPasswords(PresentTree present) {
+        TargetSnapshot shown = Nodes.with(intended, present.tree());
+        Map<Path, Node> nodes = new LinkedHashMap<>();
+        changed.walk(at -> {
+            String json = present.json(intended.model(), at.path()).orElse(null);
+            if (hashed().contains(at)
+                    && changed.before().read(at.id()).isPresent()
+                    && !ChangedNodes.agree(shown, changed.before(), at)
+                    && !context.memory().knows(DeviceMemory.Kind.HASHED, at.path(), json)
+                    && !present.isUnreadable(at.path())) {
+                ChangedNodes.describe(shown, at, at.path(), nodes);
+            }
+            return true;
+        });
+        return List.copyOf(nodes.values());
     }
 
     /** No password is stored. */

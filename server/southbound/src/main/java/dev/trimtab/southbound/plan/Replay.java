@@ -4,7 +4,6 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
-import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
@@ -182,27 +181,6 @@ public final class Replay {
         }
         if (isUndo) {
             undo(change, overwrites.get().changed());
-        }
-        if (change.lineage().keepsDrift()) {
-            keepDrift(change);
-        }
-    }
-
-    /** Another value is somebody's edit only if the device had shown ours. Otherwise it may be what the device made of the change. */
-    private void keepDrift(LoggedChange undo) {
-        List<Node> edited = saved(undo.revision()).orElse(List.of()).stream()
-                .filter(node -> node.kind() == Kind.VALUE)
-                .toList();
-        if (!edited.isEmpty()
-                && context.log()
-                        .before(intended.target(), undo.transaction())
-                        .filter(earlier ->
-                                earlier.revision().equals(undo.lineage().undone()))
-                        .findFirst()
-                        .flatMap(undone -> context.results().noted(undone.transaction(), context.id()))
-                        .filter(result -> result.status() == TargetResult.Status.APPLIED)
-                        .isPresent()) {
-            edited.forEach(node -> restores.put(node.path(), node));
         }
     }
 

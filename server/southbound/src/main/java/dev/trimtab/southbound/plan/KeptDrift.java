@@ -1,0 +1,123 @@
+package dev.trimtab.southbound.plan;
+
+import dev.trimtab.southbound.records.Overwritten.Kind;
+import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.observe.OptionalReads;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.core.log.TargetResult;
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import dev.trimtab.core.target.TargetSnapshot;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.PathResolver;
+import dev.trimtab.model.Path;
+import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.diff.ChangedPaths;
+import dev.trimtab.southbound.diff.Nodes;
+import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.List;
+
+/** Finds the drift that a change of a shared device has to leave as it is, although it writes there. */
+record KeptDrift(BackendContext context, Backend backend, Route route, DeviceReads reads) {
+    /** @throws BackendUnavailableException if an undo has to see the device first, and it does not answer */
+    List<Node> find(List<LoggedChange> changes, OptionalReads optional) throws BackendUnavailableException {
+        if (route.isWhole() || context.connection().exclusive()) {
+            return List.of();
+        }
+        List<Node> kept = new ArrayList<>();
+        for (LoggedChange change : changes) {
+            kept.removeIf(node -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), node.path())));
+            if (change.lineage().keepsDrift() && wasShown(change)) {
+                kept.addAll(atUndo(change));
+            }
+        }
+        kept.addAll(inLists(optional));
+        return kept;
+    }
+
+    /** Another value is somebody's edit only if the device had shown ours. Otherwise it may be what the device made of the change. */
+    private boolean wasShown(LoggedChange undo) {
+        return context.connection().drift().readsBack()
+                && context.log().before(context.id().target(), undo.transaction())
+                        .filter(earlier -> earlier.revision().equals(undo.lineage().undone()))
+                        .findFirst()
+                        .flatMap(undone -> context.results().noted(undone.transaction(), context.id()))
+                        .filter(result -> result.status() == TargetResult.Status.APPLIED)
+                        .isPresent();
+    }
+
+    /** What somebody has set or deleted at the device since the change that an undo takes back. */
+    private List<Node> atUndo(LoggedChange undo) throws BackendUnavailableException {
+        TargetSnapshot to = route.to();
+        var overwrites = new Overwrites(ChangedNodes.of(undo, undo.edits(), to), to, context, backend);
+        PresentTree present;
+        try {
+            present = reads.beforeWriting(overwrites.places(), to);
+        } catch (BackendRefusedException _) {
+            return List.of();
+        }
+        List<TargetSnapshot> earlier = route.from().stream().filter(one -> one.revision().compareTo(undo.revision()) < 0).toList();
+        TargetSnapshot shown = Nodes.with(to, present.tree());
+        return Stream.concat(overwrites.in(present, earlier, true).values().stream(), overwrites.editedPasswords(present).stream())
+                .filter(node -> (node.kind() == Kind.VALUE || node.kind() == Kind.ABSENT)
+                        && present.isUnderstood()
+                        && !ChangedNodes.agree(shown, to, at(node.path())))
+                .toList();
+    }
+
+    /**
+     * The drift in the ordered lists of the change, at the nodes that it does not change. Such a list is sent and read back as a whole, and an
+     * entry is moved by writing it again.
+     */
+    private List<Node> inLists(OptionalReads optional) {
+        List<Path> lists = lists();
+        if (lists.isEmpty()) {
+            return List.of();
+        }
+        TargetSnapshot to = route.to();
+        var all = new Overwrites(new ChangedNodes(to, Nodes.empty(to), lists, _ -> false), to, context, backend);
+        return optional.read(() -> reads.beforeWriting(lists, to)).filter(PresentTree::isUnderstood).stream()
+                .flatMap(present -> all.in(present, route.from(), true).values().stream())
+                .filter(this::isUnchangedDrift)
+                .toList();
+    }
+
+    private List<Path> lists() {
+        return ChangedPaths.outermost(ChangedPaths.places(route.to().model(), route.touched(), this::placesEntries))
+                .stream()
+                .filter(place -> Nodes.isKnown(route.to().model(), place) && UserOrder.isList(at(place)))
+                .toList();
+    }
+
+    private boolean placesEntries(Path list) {
+        return route.from().stream().anyMatch(one -> UserOrder.placesEntries(one, route.to(), list));
+    }
+
+    private boolean isUnchangedDrift(Node node) {
+        var id = at(node.path()).id();
+        return switch (node.kind()) {
+            case VALUE, ABSENT ->
+                route.from().stream()
+                        .allMatch(one -> UserOrder.isSame(
+                                one.read(id).orElse(null), route.to().read(id).orElse(null)));
+            case ORDER ->
+                isReordered(node)
+                        && route.from().stream().noneMatch(one -> UserOrder.differs(one, route.to(), node.path()));
+            case ENTRY, UNKNOWN -> false;
+        };
+    }
+
+    private boolean isReordered(Node order) {
+        return UserOrder.isOther(
+                Nodes.at(route.to(), order.path()), order.text().lines().toList());
+    }
+
+    private Instance at(Path path) {
+        return PathResolver.logged(route.to().model(), path);
+    }
+}
