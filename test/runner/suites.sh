@@ -56,13 +56,14 @@ run_rest() {
         enqueue test_module 'slowest clients' test/conformance "$other_tests" "${slow_clients[@]}"
         enqueue test_module chart test/fixtures "$other_tests" "$chart"
     fi
-    enqueue test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
     apart=(ClusterFaultsTest "${slow_clients[@]}" "$chart")
     for module in $(modules_with '@Needs|@Tag\("(integration|corpora)"\)'); do
         enqueue test_module "$module, integration" "$module" "$other_tests" "${apart[@]/#/!}"
     done
     enqueue_checks "${lint_checks[@]}" "${product_checks[@]}"
     run_queue
+    # Its three nodes and their clients keep all processors busy, for longer the less they get. So it runs alone.
+    test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
     run_check example-adapter # it runs Maven on the modules' folders, so never beside their tests
     run_check conformance-table
 }
