@@ -1,7 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.core.command.RollbackCommand;
-import org.jspecify.annotations.Nullable;
 import static dev.trimtab.southbound.ConfiguredRouter.PORT;
 import static dev.trimtab.southbound.ConfiguredRouter.ROUTER;
 import static dev.trimtab.southbound.ConfiguredRouter.delete;
@@ -14,6 +12,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.TargetResult.Status;
 import dev.trimtab.core.transaction.TestServer;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -309,14 +309,24 @@ class UndoTest {
 
     private CommitResult undoUnattended(CommitResult change) {
         var request = new RollbackCommand(TestServer.ADMIN, change.index(), "", "", false);
-        return router.server.service().commit(router.server.service().rollbacks().undoing(request, true));
+        return router.server
+                .service()
+                .commit(router.server.service().rollbacks().undoing(request, true));
     }
 
     @ParameterizedTest
-    @CsvSource({"/net/host, theirs", "/net/host,", "/net/password, $6$theirs", "/net/password,", "/net/port[name=new]/text, theirs"})
+    @CsvSource({
+        "/net/host, theirs",
+        "/net/host,",
+        "/net/password, $6$theirs",
+        "/net/password,",
+        "/net/port[name=new]/text, theirs"
+    })
     void unattendedUndoKeepsAndNamesAnEditAtTheDevice(String path, @Nullable String edit) {
         router.set("/net", "{'host':'old','password':'old'}");
-        CommitResult change = router.set("/net", "{'host':'new','password':'new','port':[{'name':'new','text':'new'},{'name':'mgmt','mtu':9000}]}");
+        CommitResult change = router.set(
+                "/net",
+                "{'host':'new','password':'new','port':[{'name':'new','text':'new'},{'name':'mgmt','mtu':9000}]}");
         if (edit == null) {
             router.device().remove(path);
         } else {

@@ -105,8 +105,9 @@ final class RegisterClients implements AutoCloseable {
 
     /** A status with a cause is the client's own. It is UNKNOWN if a node is killed while the request is written. */
     private void expectOutage(StatusRuntimeException e) {
-        if (!(e.getCause() instanceof IOException || List.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.CANCELLED)
-                        .contains(e.getStatus().getCode()))
+        if (!(e.getCause() instanceof IOException
+                        || List.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.CANCELLED)
+                                .contains(e.getStatus().getCode()))
                 || String.valueOf(e.getMessage()).contains("look for transaction")) {
             surprises.add(e.toString());
         }

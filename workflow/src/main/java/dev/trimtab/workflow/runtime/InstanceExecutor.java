@@ -492,7 +492,8 @@ final class InstanceExecutor {
                         false,
                         instances.replacement(kept, made),
                         isUndo ? Source.WORKFLOW_UNDO : wanted.source())
-                .undoing(wanted.undone()).withLineages(wanted.lineages());
+                .undoing(wanted.undone())
+                .withLineages(wanted.lineages());
     }
 
     /** The id of the instance whose step has an idempotency key. */

@@ -246,15 +246,25 @@ final class TargetClient implements SystemClient {
         return Optional.of(lines.values().stream().map(line -> line + "\n").collect(Collectors.joining()));
     }
 
-    private void nameLostTotals(URI endpoint, List<WantedObject> puts, Map<ObjectKey, String> lines) throws BackendException {
-        for (List<WantedObject> portion : Database.portions(puts.stream().filter(Open5gsClient::isSubscriber).toList())) {
-            Map<String, SubscriberDocument> documents = connections.database(endpoint).read(portion.stream().map(object -> object.key().name()).toList());
+    private void nameLostTotals(URI endpoint, List<WantedObject> puts, Map<ObjectKey, String> lines)
+            throws BackendException {
+        for (List<WantedObject> portion : Database.portions(
+                puts.stream().filter(Open5gsClient::isSubscriber).toList())) {
+            Map<String, SubscriberDocument> documents = connections
+                    .database(endpoint)
+                    .read(portion.stream().map(object -> object.key().name()).toList());
             for (WantedObject object : portion) {
-                SubscriberDocument found = Objects.requireNonNull(documents.get(object.key().name()));
+                SubscriberDocument found =
+                        Objects.requireNonNull(documents.get(object.key().name()));
                 try {
-                    List<String> lost = found.exists() ? DocumentWrites.lostTotals(found, found.read(), Subscriber.of(object.body())) : List.of();
+                    List<String> lost = found.exists()
+                            ? DocumentWrites.lostTotals(found, found.read(), Subscriber.of(object.body()))
+                            : List.of();
                     if (!lost.isEmpty()) {
-                        lines.merge(object.key(), "; an undo will not restore its own total rate: " + String.join(", ", lost), String::concat);
+                        lines.merge(
+                                object.key(),
+                                "; an undo will not restore its own total rate: " + String.join(", ", lost),
+                                String::concat);
                     }
                 } catch (SubscriberDocument.UnreadableException _) {
                     // The change refuses it, and writes nothing.

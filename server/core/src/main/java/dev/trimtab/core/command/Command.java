@@ -137,8 +137,7 @@ public record Command(
                 source,
                 confirmation,
                 changes,
-                Map.copyOf(Maps.transformValues(
-                        changes, Lineage::undoOf)));
+                Map.copyOf(Maps.transformValues(changes, Lineage::undoOf)));
     }
 
     public Command withLineages(Map<TargetId, Lineage> others) {

@@ -1,7 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.core.command.Lineage;
-import java.util.Map;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision.Access;
@@ -10,6 +8,7 @@ import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
 import dev.trimtab.core.command.IdempotencyKey;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.RollbackCommand;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.log.Erasure;
@@ -21,6 +20,7 @@ import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -159,7 +159,9 @@ public final class RollbackService {
                         .decide(principal, Action.READ, place.target())
                         .access(place.path())
                 != Access.NONE);
-        return keepsNewer ? command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), Lineage::keepingDrift))) : command;
+        return keepsNewer
+                ? command.withLineages(Map.copyOf(Maps.transformValues(command.lineages(), Lineage::keepingDrift)))
+                : command;
     }
 
     /** Undoes a transaction on all targets because the backend of one has refused it, and gives what to tell whoever made it. */

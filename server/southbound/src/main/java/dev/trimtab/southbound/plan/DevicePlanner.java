@@ -49,14 +49,20 @@ public record DevicePlanner(BackendContext context, Backend backend, long term) 
         boolean hasImport = changes.stream().anyMatch(change -> change.isImportAt(context.id()));
         Route route = Route.of(goal, context, hasImport || !context.correctsDrift());
         boolean isWhole = goal.waiting().whole() || (route.isWhole() && !hasImport);
-        var replay = new Replay(context, backend, route, changes, places -> optional.read(() -> reads.beforeWriting(places, goal.to())));
+        var replay = new Replay(
+                context,
+                backend,
+                route,
+                changes,
+                places -> optional.read(() -> reads.beforeWriting(places, goal.to())));
         if (goal.hasForgottenUndo(context, changes)) {
             route.removed().stream()
                     .filter(path -> Nodes.isKnown(goal.to().model(), path))
                     .forEach(replay::leaveAlone);
         }
         Restoration replayed = replay.result(claims, isWhole, writesOldValues);
-        Restoration restoration = replayed.keeping(new KeptDrift(context, backend, replayed.route(), reads).find(changes, optional));
+        Restoration restoration =
+                replayed.keeping(new KeptDrift(context, backend, replayed.route(), reads).find(changes, optional));
         List<Edit> drift = isWhole ? drift(goal, reads) : List.of();
         Set<Path> deleted = Set.copyOf(context.records().deletions().paths());
         List<Path> unwanted = drift.stream()

@@ -1,26 +1,26 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.records.Overwritten.Kind;
-import dev.trimtab.southbound.records.LoggedChange;
-import dev.trimtab.southbound.observe.OptionalReads;
-import dev.trimtab.southbound.observe.DeviceReads;
-import dev.trimtab.southbound.backend.BackendUnavailableException;
-import dev.trimtab.southbound.backend.BackendRefusedException;
 import dev.trimtab.core.log.TargetResult;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.model.Path;
 import dev.trimtab.southbound.backend.Backend;
+import dev.trimtab.southbound.backend.BackendRefusedException;
+import dev.trimtab.southbound.backend.BackendUnavailableException;
 import dev.trimtab.southbound.diff.ChangedPaths;
 import dev.trimtab.southbound.diff.Nodes;
 import dev.trimtab.southbound.diff.UserOrder;
+import dev.trimtab.southbound.observe.DeviceReads;
+import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.LoggedChange;
+import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds the drift that a change of a shared device has to leave as it is, although it writes there. */
 record KeptDrift(BackendContext context, Backend backend, Route route, DeviceReads reads) {
@@ -43,8 +43,10 @@ record KeptDrift(BackendContext context, Backend backend, Route route, DeviceRea
     /** Another value is somebody's edit only if the device had shown ours. Otherwise it may be what the device made of the change. */
     private boolean wasShown(LoggedChange undo) {
         return context.connection().drift().readsBack()
-                && context.log().before(context.id().target(), undo.transaction())
-                        .filter(earlier -> earlier.revision().equals(undo.lineage().undone()))
+                && context.log()
+                        .before(context.id().target(), undo.transaction())
+                        .filter(earlier ->
+                                earlier.revision().equals(undo.lineage().undone()))
                         .findFirst()
                         .flatMap(undone -> context.results().noted(undone.transaction(), context.id()))
                         .filter(result -> result.status() == TargetResult.Status.APPLIED)
@@ -61,9 +63,13 @@ record KeptDrift(BackendContext context, Backend backend, Route route, DeviceRea
         } catch (BackendRefusedException _) {
             return List.of();
         }
-        List<TargetSnapshot> earlier = route.from().stream().filter(one -> one.revision().compareTo(undo.revision()) < 0).toList();
+        List<TargetSnapshot> earlier = route.from().stream()
+                .filter(one -> one.revision().compareTo(undo.revision()) < 0)
+                .toList();
         TargetSnapshot shown = Nodes.with(to, present.tree());
-        return Stream.concat(overwrites.in(present, earlier, true).values().stream(), overwrites.editedPasswords(present).stream())
+        return Stream.concat(
+                        overwrites.in(present, earlier, true).values().stream(),
+                        overwrites.editedPasswords(present).stream())
                 .filter(node -> (node.kind() == Kind.VALUE || node.kind() == Kind.ABSENT)
                         && present.isUnderstood()
                         && !ChangedNodes.agree(shown, to, at(node.path())))

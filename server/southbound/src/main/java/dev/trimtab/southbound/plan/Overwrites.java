@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.plan;
 
-import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.PathResolver;
@@ -13,6 +12,7 @@ import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.HashedLeaves;
 import dev.trimtab.southbound.observe.PresentTree;
 import dev.trimtab.southbound.records.BackendContext;
+import dev.trimtab.southbound.records.DeviceMemory;
 import dev.trimtab.southbound.records.Overwritten.Kind;
 import dev.trimtab.southbound.records.Overwritten.Node;
 import java.util.ArrayList;

@@ -405,6 +405,20 @@ final class ManagedSystem implements AutoCloseable {
         return targets;
     }
 
+    /** Closes the client's connections unless a target needs the system. No change runs meanwhile. Returns whether it has. */
+    boolean disconnectIfUnused() {
+        lock.lock();
+        try {
+            boolean isUnused = targets().isEmpty();
+            if (isUnused) {
+                client.disconnect(address);
+            }
+            return isUnused;
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private void repair(TargetId target) throws BackendException {
         if (client.inspector().isPresent() && isSettled(target)) {
             endpoints.require(target, List.of(address));

@@ -68,10 +68,7 @@ final class Watched {
         boolean isInSync = system.check();
         Set<TargetId> targets = system.targets();
         if (targets.isEmpty()) {
-            if (isConnected) {
-                client.disconnect(system.address());
-            }
-            isConnected = false;
+            isConnected = isConnected && !system.disconnectIfUnused();
             report = MissingNode.getInstance();
             return;
         }
