@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2154
 # What each mode of `./trimtab test` runs, and in which order. Needs the other files of this folder.
 
-lint_checks=(lint-java lint-java-tests format lint-javascript lint-shell lint-python lint-yang runner)
+java_lint_checks=(lint-java lint-java-tests)
+lint_checks=(format lint-javascript lint-shell lint-python lint-yang runner)
 product_checks=(releases cluster-demo manual references example-services)
 
 enqueue_checks() {
@@ -10,6 +11,13 @@ enqueue_checks() {
         enqueue run_check "$name"
     done
 }
+
+run_at_low_priority() (
+    renice -n 19 -p "$BASHPID" >/dev/null
+    for name in "$@"; do
+        run_check "$name"
+    done
+)
 
 check_packages() { run_check archive && run_check packages; }
 
@@ -62,8 +70,10 @@ run_rest() {
     done
     enqueue_checks "${lint_checks[@]}" "${product_checks[@]}"
     run_queue
-    # Its three nodes and their clients keep all processors busy, for longer the less they get. So it runs alone.
-    test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
+    # Its clients load the nodes for as long as it lasts, and a node that starves loses its lead. So others get only what it leaves.
+    enqueue test_module 'cluster faults' test/conformance "$other_tests" ClusterFaultsTest
+    enqueue run_at_low_priority "${java_lint_checks[@]}"
+    run_queue
     run_check example-adapter # it runs Maven on the modules' folders, so never beside their tests
     run_check conformance-table
 }

@@ -342,6 +342,18 @@ class UndoTest {
     }
 
     @Test
+    void unattendedUndoOfAnUnverifiedDeleteKeepsWhatOthersHaveMadeThere() {
+        router.set("/net/host", "'old'");
+        router.setting("read-back", "false");
+        router.awaitState("in-sync");
+        CommitResult deletion = router.delivered(router.server.commit(delete("/net/host")));
+        router.device().configure("/net/host", "\"theirs\"");
+
+        assertThat(router.result(undoUnattended(deletion)).message()).contains("keeps its own value");
+        assertThat(router.device().at("/net/host")).isEqualTo("\"theirs\"");
+    }
+
+    @Test
     void unattendedUndoWaitsForADeviceThatCannotBeAsked() {
         CommitResult change = router.set("/net/host", "'new'");
         router.device().configure("/net/host", "\"theirs\"");

@@ -14,6 +14,7 @@ import dev.trimtab.southbound.diff.UserOrder;
 import dev.trimtab.southbound.observe.DeviceReads;
 import dev.trimtab.southbound.observe.OptionalReads;
 import dev.trimtab.southbound.observe.PresentTree;
+import dev.trimtab.southbound.observe.Read;
 import dev.trimtab.southbound.records.BackendContext;
 import dev.trimtab.southbound.records.LoggedChange;
 import dev.trimtab.southbound.records.Overwritten.Kind;
@@ -32,15 +33,15 @@ record KeptDrift(BackendContext context, Backend backend, Route route, DeviceRea
         List<Node> kept = new ArrayList<>();
         for (LoggedChange change : changes) {
             kept.removeIf(node -> change.edits().stream().anyMatch(edit -> Nodes.overlap(edit.path(), node.path())));
-            if (change.lineage().keepsDrift() && wasShown(change)) {
-                kept.addAll(atUndo(change));
+            if (change.lineage().keepsDrift()) {
+                kept.addAll(atUndo(change, optional));
             }
         }
         kept.addAll(inLists(optional));
         return kept;
     }
 
-    /** Another value is somebody's edit only if the device had shown ours. Otherwise it may be what the device made of the change. */
+    /** Another value in place of ours is somebody's edit only if the device had shown ours. Otherwise it may be what the device made of it. */
     private boolean wasShown(LoggedChange undo) {
         return context.connection().drift().readsBack()
                 && context.log()
@@ -54,13 +55,19 @@ record KeptDrift(BackendContext context, Backend backend, Route route, DeviceRea
     }
 
     /** What somebody has set or deleted at the device since the change that an undo takes back. */
-    private List<Node> atUndo(LoggedChange undo) throws BackendUnavailableException {
+    private List<Node> atUndo(LoggedChange undo, OptionalReads optional) throws BackendUnavailableException {
         TargetSnapshot to = route.to();
-        var overwrites = new Overwrites(ChangedNodes.of(undo, undo.edits(), to), to, context, backend);
+        ChangedNodes changed = ChangedNodes.of(undo, undo.edits(), to);
+        var overwrites = new Overwrites(changed, to, context, backend);
+        boolean wasShown = wasShown(undo);
+        Read<PresentTree> read = () -> reads.beforeWriting(overwrites.places(), to);
         PresentTree present;
         try {
-            present = reads.beforeWriting(overwrites.places(), to);
+            present = wasShown ? read.get() : optional.read(read).orElse(null);
         } catch (BackendRefusedException _) {
+            return List.of();
+        }
+        if (present == null || !present.isUnderstood()) {
             return List.of();
         }
         List<TargetSnapshot> earlier = route.from().stream()
@@ -71,7 +78,8 @@ record KeptDrift(BackendContext context, Backend backend, Route route, DeviceRea
                         overwrites.in(present, earlier, true).values().stream(),
                         overwrites.editedPasswords(present).stream())
                 .filter(node -> (node.kind() == Kind.VALUE || node.kind() == Kind.ABSENT)
-                        && present.isUnderstood()
+                        && (wasShown
+                                || changed.before().read(at(node.path()).id()).isEmpty())
                         && !ChangedNodes.agree(shown, to, at(node.path())))
                 .toList();
     }
