@@ -67,7 +67,10 @@ public final class DeviceAccounts {
                 .map(Instance::path)
                 .toList());
         Set<Path> all = accounts.stream().map(Instance::path).collect(Collectors.toSet());
-        List<Edit> edits = comparison.get() instanceof Observed.Compared found ? found.edits() : List.of();
+        List<Edit> edits = switch (comparison.get()) {
+            case Observed.Compared found -> found.edits();
+            case Observed.Unknown unknown -> throw new BackendUnavailableException(unknown.reason());
+        };
         Stream<Revocation> credentials = edits.stream()
                 .map(Edit::path)
                 .filter(path -> ChangedPaths.isWithin(path, all)

@@ -102,14 +102,13 @@ record KeptDrift(BackendContext context, Backend backend, Route route, DeviceRea
     }
 
     private List<Path> lists() {
-        return ChangedPaths.outermost(ChangedPaths.places(route.to().model(), route.touched(), this::placesEntries))
+        return ChangedPaths.outermost(ChangedPaths.places(
+                        route.to().model(),
+                        route.touched(),
+                        list -> SharedDeviceDiff.placesEntries(route.from(), route.to(), list)))
                 .stream()
                 .filter(place -> Nodes.isKnown(route.to().model(), place) && UserOrder.isList(at(place)))
                 .toList();
-    }
-
-    private boolean placesEntries(Path list) {
-        return route.from().stream().anyMatch(one -> UserOrder.placesEntries(one, route.to(), list));
     }
 
     private boolean isUnchangedDrift(Node node) {

@@ -359,7 +359,7 @@ public final class SharedDeviceDiff {
         }
     }
 
-    private static boolean placesEntries(List<TargetSnapshot> from, TargetSnapshot intended, Path list) {
+    static boolean placesEntries(List<TargetSnapshot> from, TargetSnapshot intended, Path list) {
         return from.stream().anyMatch(one -> UserOrder.placesEntries(one, intended, list));
     }
 
