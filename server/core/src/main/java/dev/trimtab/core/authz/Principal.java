@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin from where
  * @param source of its commands
  * @param referable the only targets to which it may add references; null for all that it may read
+ * @param providerAccount null unless an identity provider has authenticated it
  */
 public record Principal(
         String subject,
@@ -20,13 +21,14 @@ public record Principal(
         String method,
         Origin origin,
         Source source,
-        @Nullable Set<TargetId> referable) {
+        @Nullable Set<TargetId> referable,
+        @Nullable ProviderAccount providerAccount) {
     public Principal {
         groups = Set.copyOf(groups);
     }
 
     public Principal(String subject, Set<String> groups, String method, Origin origin) {
-        this(subject, groups, method, origin, Source.CLIENT, null);
+        this(subject, groups, method, origin, Source.CLIENT, null, null);
     }
 
     public Principal(String subject, Set<String> groups, String method) {
@@ -40,17 +42,29 @@ public record Principal(
 
     /** The same, somewhere else. */
     public Principal from(Origin other) {
-        return new Principal(subject, groups, method, other, source, referable);
+        return new Principal(subject, groups, method, other, source, referable, providerAccount);
     }
 
     /** The same, as another source of commands. */
     public Principal as(Source other) {
-        return new Principal(subject, groups, method, origin, other, referable);
+        return new Principal(subject, groups, method, origin, other, referable, providerAccount);
     }
 
     /** The same, for whom the ends of references in all other targets do not exist. */
     public Principal referringOnlyTo(Set<TargetId> targets) {
-        return new Principal(subject, groups, method, origin, source, Set.copyOf(targets));
+        return new Principal(subject, groups, method, origin, source, Set.copyOf(targets), providerAccount);
+    }
+
+    /** The same, authenticated by an identity provider. */
+    public Principal with(@Nullable ProviderAccount account) {
+        return new Principal(subject, groups, method, origin, source, referable, account);
+    }
+
+    /** Whether it counts as a person for approvals. Service tokens and certificates are for programs. */
+    public boolean isPerson() {
+        return providerAccount != null
+                ? providerAccount.isPerson()
+                : method.equals("password") || method.equals("token");
     }
 
     public boolean mayReferTo(TargetId target) {

@@ -1,0 +1,9 @@
+package dev.trimtab.core.authz;
+
+/**
+ * An account at an identity provider. Only issuer and subject identify it (OpenID Connect Core, section 5.7): its name can change, and
+ * a token can lack the name.
+ *
+ * @param isPerson whether it has signed in interactively, or its token has the claim by which the provider marks people
+ */
+public record ProviderAccount(String issuer, String subject, boolean isPerson) {}
