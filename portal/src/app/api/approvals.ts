@@ -19,8 +19,8 @@ export class Approvals {
     return this.http.get(url('/api/v1/approvals/{id}', { id }), undefined, signal);
   }
 
-  request(changeSet: string, comment: string): Promise<Approval> {
-    return this.http.post(url('/api/v1/approvals'), { changeSet, comment });
+  request(changeSet: string, comment: string, propose = false): Promise<Approval> {
+    return this.http.post(url('/api/v1/approvals'), { changeSet, comment, propose });
   }
 
   approve(id: string, comment: string): Promise<Approval> {

@@ -37,7 +37,7 @@ export class AllowLists {
   async adding(needs: Need[]): Promise<Operation[]> {
     const lists = [...Map.groupBy(needs, ({ list }) => formatPath(list))].map(async ([path, own]): Promise<Operation[]> => {
       const list = parsePath(path);
-      if ((await this.rights.access('write', SYSTEM, list)) !== 'all' || !(await this.isInUse(list))) return [];
+      if ((await this.rights.access('propose', SYSTEM, list)) !== 'all' || !(await this.isInUse(list))) return [];
       const allowed = ((await this.configurations.find(SYSTEM, list, this.basket.view())) ?? []) as string[];
       const value = [...new Set([...allowed, ...own.map(need => need.value)])];
       return value.length > allowed.length ? [{ operation: 'replace', target: SYSTEM, path, value }] : [];

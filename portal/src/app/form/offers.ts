@@ -76,7 +76,7 @@ export class Offers {
   }
 
   private async source(target: string, list: Path, key: string): Promise<Source | undefined> {
-    const [schema, access] = await Promise.all([this.schemas.at(target, list), this.rights.access('write', target, list)]);
+    const [schema, access] = await Promise.all([this.schemas.at(target, list), this.rights.access('propose', target, list)]);
     return access === 'all' && !isState(schema)
       ? { target, list, schema, key, name: inSentence(titleOf(list.at(-1)!.name, schema)) }
       : undefined;

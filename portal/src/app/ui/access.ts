@@ -1,15 +1,24 @@
 // Rights as signals for pages. The last answer stays while they are read again, so that no open form is rebuilt.
 import { inject, resource, Signal } from '@angular/core';
-import { Access, Rights } from '../api/rights';
+import { Access, Action, Rights } from '../api/rights';
 import { formatPath, Path } from '../model/path';
 import { latest } from './latest';
 
 /** How much of what a page shows may be changed; nothing until that is known. */
 export function writeAccess(target: Signal<string>, path: Signal<Path>): () => Access {
+  return accessFor('write', target, path);
+}
+
+/** How much of it may be edited in a draft, which is then committed or proposed. */
+export function editAccess(target: Signal<string>, path: Signal<Path>): () => Access {
+  return accessFor('propose', target, path);
+}
+
+function accessFor(action: Action, target: Signal<string>, path: Signal<Path>): () => Access {
   const rights = inject(Rights);
   const access = resource({
     params: () => ({ target: target(), path: path(), version: rights.version() }),
-    loader: ({ params: { target, path } }) => rights.access('write', target, path),
+    loader: ({ params: { target, path } }) => rights.access(action, target, path),
   });
   const known = latest(access, () => target() + formatPath(path()));
   return () => known() ?? 'none';

@@ -2,7 +2,7 @@ import { Component, computed, input, signal } from '@angular/core';
 import { RouterLink } from '@angular/router';
 import { SYSTEM } from '../api/targets';
 import { parsePath } from '../model/path';
-import { writeAccess } from './access';
+import { editAccess } from './access';
 import { Icon } from './icon';
 
 /** The button on the page of a feature that leads to the guide of its list in the server's settings, for those who may add to it. */
@@ -20,7 +20,7 @@ import { Icon } from './icon';
 export class AddSetting {
   readonly list = input.required<string>();
   readonly label = input.required<string>();
-  protected readonly write = writeAccess(
+  protected readonly write = editAccess(
     signal(SYSTEM),
     computed(() => parsePath(this.list())),
   );

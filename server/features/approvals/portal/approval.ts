@@ -15,7 +15,7 @@ import { Pill } from '@portal/ui/pill';
 import { ProblemNote } from '@portal/ui/problem-note';
 import { refresh } from '@portal/ui/refresh';
 import { WarningsNote } from '@portal/ui/warnings-note';
-import { CALL_NEXT, STATUS } from './words';
+import { CALL_NEXT, PROPOSAL_NEXT, STATUS } from './words';
 
 /** One request: its difference, who has decided, and what is to be done next. */
 @Component({
@@ -31,6 +31,7 @@ export class ApprovalPage {
   protected readonly session = inject(Session);
   protected readonly words = STATUS;
   protected readonly callWords = CALL_NEXT;
+  protected readonly proposalWords = PROPOSAL_NEXT;
   protected readonly approvers = approvers;
   protected readonly confirmWithin = signal<number | undefined>(undefined);
   protected readonly attempt = new Attempt();
@@ -47,9 +48,8 @@ export class ApprovalPage {
   protected readonly edits = computed(() => editsOf(this.shown()?.changes ?? []));
   protected readonly text = (value: unknown) => JSON.stringify(value) ?? 'nothing';
   protected readonly me = computed(() => this.session.person()?.name);
-  protected readonly mayCommit = computed(
-    () => this.shown()?.status === 'approved' && !!this.shown()?.changeSet && this.shown()?.author === this.me(),
-  );
+  protected readonly mayCommit = computed(() => !!this.shown()?.mayCommit);
+  protected readonly isProposal = computed(() => this.shown()?.committer === 'writer');
   protected readonly lacksApprover = computed(() => this.shown()?.warnings?.some(one => one.includes('An administrator')));
   protected readonly hasApproved = computed(() => this.shown()?.decisions.some(one => one.by === this.me()));
 
@@ -67,6 +67,7 @@ export class ApprovalPage {
 
   protected commit(): Promise<void> {
     return this.act(async () => {
+      if (this.comment().trim()) await this.api.approve(this.id(), this.comment().trim());
       const { transaction } = await this.api.commit(this.id(), this.confirmWithin());
       await this.router.navigate(transaction ? ['/history', transaction] : ['/approvals']);
     });

@@ -56,7 +56,7 @@ import { RulesCard } from './rules-card';
           </table>
         } @else {
           <tt-empty title="No requests">
-            A change waits here when a rule asks for a second person. You see it only if you may read all of it.
+            A change waits here when it is proposed, or when a rule asks for a second person. You see it only if you may read all of it.
           </tt-empty>
         }
       </div>

@@ -9,6 +9,10 @@ export const CALL_NEXT: Partial<Record<Approval['status'], string>> = {
   committed: 'The call was made.',
 };
 
+export const PROPOSAL_NEXT: Partial<Record<Approval['status'], string>> = {
+  approved: 'Nothing is changed until somebody who may make this change commits it.',
+};
+
 export const STATUS: Record<Approval['status'], { tone: Tone; next: string }> = {
   waiting: { tone: 'waiting', next: 'Nothing is changed yet.' },
   approved: { tone: 'good', next: 'Nothing is changed until its author commits it.' },

@@ -61,9 +61,11 @@ export class ChangesPage {
 
   protected readonly findings = computed(() => findingsOf(this.shown() ?? { violations: [] }));
   protected readonly isForBranch = computed(() => this.findings().diversion?.check === 'ownership');
+  protected readonly isProposal = computed(() => this.findings().diversion?.check === 'rights');
   /** Who has to approve it; empty if nobody has to, or if it goes to a branch first. */
   protected readonly approvers = computed(() => (this.isForBranch() ? '' : approvers(this.shown()?.approvalRules ?? [])));
-  protected readonly action = computed(() => (this.isForBranch() ? 'Push as a branch' : this.approvers() ? 'Request approval' : 'Commit'));
+  protected readonly isRequest = computed(() => this.isProposal() || !!this.approvers());
+  protected readonly action = computed(() => (this.isProposal() ? 'Propose' : this.isForBranch() ? 'Push as a branch' : this.approvers() ? 'Request approval' : 'Commit'));
   /** Which branch these very changes went to, as a sentence. */
   protected readonly pushed = linkedSignal({ source: this.basket.changes, computation: () => '' });
   protected readonly checkAgain = renewal(this.review);
@@ -108,9 +110,9 @@ export class ChangesPage {
     });
   }
 
-  protected requestApproval(): Promise<void> {
+  protected requestApproval(proposes = false): Promise<void> {
     return this.run(async () => {
-      const { id } = await this.approvals.request(this.basket.id()!, this.comment().trim() || this.summary());
+      const { id } = await this.approvals.request(this.basket.id()!, this.comment().trim() || this.summary(), proposes);
       await this.router.navigate(['/approvals', id]);
       await this.basket.load();
     });

@@ -10,7 +10,7 @@ import { entryOf, formatPath, Path, schemaPath } from '../../model/path';
 import { referenced } from '../../model/references';
 import { isState, keysOf, Schema } from '../../model/schema';
 import { shown as textOf } from '../../model/values';
-import { writeAccess } from '../../ui/access';
+import { editAccess } from '../../ui/access';
 import { latest } from '../../ui/latest';
 import { Pill, Tone } from '../../ui/pill';
 import { PlaceLink } from '../../ui/place-link';
@@ -69,7 +69,7 @@ export class FlowSide {
 
   protected readonly name = computed(() => pluralOf(this.path().at(-1)!.name, this.schema()));
   protected readonly one = computed(() => inSentence(titleOf(this.path().at(-1)!.name, this.schema())));
-  private readonly write = writeAccess(this.target, this.path);
+  private readonly write = editAccess(this.target, this.path);
   protected readonly mayAdd = computed(() => this.write() === 'all' && !isState(this.schema()) && !this.view.revision());
   protected readonly addQuery = computed(() => ({ path: formatPath(this.path()) }));
   private readonly entries = resource({

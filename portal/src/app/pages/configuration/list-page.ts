@@ -14,7 +14,7 @@ import { descend, entryOf, formatPath, Path, schemaPath } from '../../model/path
 import { isState, Schema } from '../../model/schema';
 import { MASK } from '../../model/values';
 import { csvOf, headersOf, sheetFields, tableOf } from '../../model/sheet';
-import { writeAccess } from '../../ui/access';
+import { editAccess } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
 import { CopyButton } from '../../ui/copy-button';
 import { Crumbs } from '../../ui/crumbs';
@@ -67,7 +67,7 @@ export class ListPage {
   protected readonly one = computed(() => inSentence(titleOf(this.name(), this.schema())));
   protected readonly about = computed(() => brief(this.schema().description ?? this.schema().items?.description));
   protected readonly columns = computed<Columns>(() => columns(this.schema()));
-  private readonly write = writeAccess(this.target, this.path);
+  private readonly write = editAccess(this.target, this.path);
   protected readonly mayAdd = computed(() => this.write() === 'all' && !isState(this.schema()) && !this.view.revision());
   /** Only while the entries are shown in their own order. */
   protected readonly mayMove = computed(() => this.mayAdd() && this.schema()['x-yang-ordered-by'] === 'user' && !this.sort() && !this.text());

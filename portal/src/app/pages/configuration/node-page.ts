@@ -13,7 +13,7 @@ import { brief, entryTitle, listNames, titleOf } from '../../model/names';
 import { nameOf } from '../../model/objects';
 import { child, contains, descend, formatPath, isEntry, parsePath, Path } from '../../model/path';
 import { isState, keysOf, Schema } from '../../model/schema';
-import { writeAccess } from '../../ui/access';
+import { editAccess } from '../../ui/access';
 import { Attempt } from '../../ui/attempt';
 import { Cards } from '../../ui/cards';
 import { Crumbs } from '../../ui/crumbs';
@@ -75,7 +75,7 @@ export class NodePage {
   protected readonly about = computed(() => brief(this.schema().description ?? this.schema().items?.description));
   protected readonly isEntry = computed(() => isEntry(this.path()));
   protected readonly isTarget = computed(() => !this.path().length && !this.view.revision() && this.target() !== SYSTEM);
-  private readonly write = writeAccess(this.target, this.path);
+  private readonly write = editAccess(this.target, this.path);
   protected readonly mayEdit = computed(() => this.write() !== 'none' && !this.view.revision() && !isState(this.schema()) && this.layout().parts.length > 0);
   protected readonly hasSetup = computed(() => this.write() === 'all' && !!this.schema()['x-hint']?.setup);
   protected readonly mayDelete = computed(() => this.mayEdit() && this.write() === 'all');

@@ -5,7 +5,7 @@ import { Events, isAbout } from '../../api/events';
 import { brief, entryTitle } from '../../model/names';
 import { entryOf, formatPath, Path } from '../../model/path';
 import { isState, keysOf, Schema } from '../../model/schema';
-import { writeAccess } from '../../ui/access';
+import { editAccess } from '../../ui/access';
 import { Icon } from '../../ui/icon';
 import { latest } from '../../ui/latest';
 import { PlaceLink } from '../../ui/place-link';
@@ -55,7 +55,7 @@ export class SubListCard {
   readonly name = input.required<string>();
 
   protected readonly about = computed(() => brief(this.schema().description));
-  private readonly write = writeAccess(this.target, this.path);
+  private readonly write = editAccess(this.target, this.path);
   protected readonly mayAdd = computed(() => this.write() === 'all' && !isState(this.schema()) && !this.view.revision());
   protected readonly addQuery = computed(() => ({ path: formatPath(this.path()) }));
   private readonly entries = resource({

@@ -8,6 +8,7 @@ const WORDS: Record<Action, string> = {
   read: 'See it',
   reveal: 'See secrets in it',
   write: 'Change it',
+  propose: 'Propose a change of it',
   subscribe: 'Follow it with gNMI',
   call: 'Call its actions',
   rollback: 'Undo changes',

@@ -89,6 +89,7 @@ paths:
         - {$ref: '#/components/parameters/idempotency-key'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/confirm-within'}
+        - {$ref: '#/components/parameters/propose'}
       requestBody:
         required: true
         content:

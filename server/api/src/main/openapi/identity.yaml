@@ -637,7 +637,7 @@ components:
             type: object
             required: [action, access, reasons]
             properties:
-              action: {type: string, enum: [read, write, subscribe, rollback, admin, audit, reveal, call]}
+              action: {type: string, enum: [read, write, subscribe, rollback, admin, audit, reveal, call, propose]}
               access: &access
                 type: string
                 enum: [all, some, none]

@@ -155,6 +155,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/confirm-within'}
+        - {$ref: '#/components/parameters/propose'}
         - name: force
           in: query
           description: Overwrites what others have changed meanwhile.
@@ -217,6 +218,7 @@ paths:
               properties:
                 changeSet: {type: string}
                 comment: {type: string, maxLength: 1000, description: Why; the title when left out.}
+                propose: {type: boolean, description: Files it as a proposal although you may commit it.}
       responses:
         <<: *read-one
         '403': {$ref: '#/components/responses/Denied'}
@@ -333,6 +335,7 @@ paths:
               properties:
                 changeSet: {type: string}
                 comment: {type: string, maxLength: 1000, description: Why; the title when left out.}
+                propose: {type: boolean, description: Files it as a proposal although you may commit it.}
       responses:
         <<: *read-one
         '403': {$ref: '#/components/responses/Denied'}
@@ -456,14 +459,15 @@ components:
         id: {type: string}
         status: {type: string, enum: [waiting, approved, rejected, outdated, expired, committed], description: It is outdated when its change set was edited or discarded.}
         author: {type: string}
-        committer: {type: string, enum: [author, reviewer], description: "The author after the approval; or, for a loop's proposal, a reviewer in their own name."}
+        committer: {type: string, enum: [author, reviewer, writer], description: "The author after the approval. For a loop's proposal, one of its reviewers. For any other proposal, somebody who may make the change."}
         call: {type: boolean, description: 'Whether it is for the call of an action. The difference is then the action with its input.'}
-        byPerson: {type: boolean, description: 'False for a service account, a workflow or Git. Then two people have to approve.'}
+        byPerson: {type: boolean, description: 'False for a service account, a workflow or Git. Then a rule needs two people.'}
         comment: {type: string}
         created: {type: string, format: date-time}
         expires: {type: string, format: date-time}
         mayDecide: {type: boolean, description: Whether you may approve or reject it now.}
         mayWithdraw: {type: boolean}
+        mayCommit: {type: boolean, description: 'Whether it has the approvals for a commit by you; only where one request is read.'}
         changeSet: {type: string, description: 'Left out for workflows and Git, which send the change again by themselves.'}
         targets: {type: array, items: {type: string}}
         rules: {type: array, items: {$ref: '#/components/schemas/ApprovalRule'}}

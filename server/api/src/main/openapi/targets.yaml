@@ -43,6 +43,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/confirm-within'}
+        - {$ref: '#/components/parameters/propose'}
       requestBody:
         required: true
         content: &target-settings
@@ -201,6 +202,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/confirm-within'}
+        - {$ref: '#/components/parameters/propose'}
         - *import-backend
       responses: *write
   /api/v1/targets/{target}/import/progress:
@@ -454,6 +456,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/confirm-within'}
+        - {$ref: '#/components/parameters/propose'}
       requestBody:
         required: true
         content:

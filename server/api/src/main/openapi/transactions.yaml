@@ -113,6 +113,7 @@ paths:
         - {$ref: '#/components/parameters/prefer'}
         - {$ref: '#/components/parameters/undo-if-refused'}
         - {$ref: '#/components/parameters/confirm-within'}
+        - {$ref: '#/components/parameters/propose'}
         - name: change-set
           in: query
           description: Id of one of your change sets, which the operations are tried on; only with `dry-run`.

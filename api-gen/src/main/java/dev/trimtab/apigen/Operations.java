@@ -24,7 +24,8 @@ final class Operations {
             "prefer",
             "undo-if-refused",
             "if-none-match",
-            "confirm-within");
+            "confirm-within",
+            "propose");
 
     private final BodySchemas wholes;
     private final BodySchemas patches;

@@ -1,6 +1,7 @@
 package dev.trimtab.cli.common;
 
 import dev.trimtab.client.ApiRequest;
+import dev.trimtab.client.WrongInputException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,11 @@ public final class ChangeOptions {
     private boolean requestsApproval;
 
     @Option(
+            names = "--propose",
+            description = "commits nothing; the change waits for another person to commit it; see 'requests'")
+    private boolean proposes;
+
+    @Option(
             names = {"-y", "--yes"},
             description = "does not ask for confirmation, even for an effect that an undo cannot repair")
     private boolean yes;
@@ -71,7 +77,7 @@ public final class ChangeOptions {
 
     /** Whether an option is given that only makes sense for a single transaction. */
     public boolean isOfOneTransaction() {
-        return waits() || confirmSeconds > 0;
+        return waits() || confirmSeconds > 0 || proposes;
     }
 
     /** The request with the comment and an idempotency key. */
@@ -88,7 +94,12 @@ public final class ChangeOptions {
     }
 
     /** The request with everything that the options ask for. */
-    public ApiRequest apply(ApiRequest request) {
+    public ApiRequest apply(ApiRequest given) {
+        if (proposes && (waits() || confirmSeconds > 0)) {
+            throw new WrongInputException(
+                    "--propose cannot be used with --wait, --undo-if-refused or --confirm-within; whoever commits the proposal can give those");
+        }
+        ApiRequest request = proposes ? given.query("propose", "true") : given;
         if (dryRun) {
             return commented(request).query("dry-run", "true");
         }

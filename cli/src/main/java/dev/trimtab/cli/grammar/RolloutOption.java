@@ -70,7 +70,7 @@ public final class RolloutOption {
         }
         if (policy != null && options.isOfOneTransaction()) {
             throw new WrongInputException(
-                    "--rollout cannot be used with --wait, --undo-if-refused or --confirm-within");
+                    "--rollout cannot be used with --propose, --wait, --undo-if-refused or --confirm-within");
         }
         return policy != null;
     }

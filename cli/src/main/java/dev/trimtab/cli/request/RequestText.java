@@ -40,9 +40,11 @@ final class RequestText {
                 .forEach(rule -> lines.add("needs     {} (rule {})", String.join(" or ", rule.groups()), rule.name()));
         if (request.committerOr("").equals("reviewer")) {
             lines.add("needs     a reviewer, who commits it");
-        } else if (!request.byPerson()) {
+        } else if (!request.byPerson() && !request.rules().isEmpty()) {
             lines.add("needs     two people, since a program has made it");
         }
+        lines.addIf(request.committerOr("").equals("writer"), "needs     another person who may make this change");
+        lines.addIf(request.mayCommitOr(false), "next      trimtab requests commit " + request.id());
         lines.addIf(
                 request.callOr(false) && request.status().equals("approved"),
                 "next      its author makes the same call again");

@@ -1,6 +1,7 @@
 package dev.trimtab.workflow.runtime;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.trimtab.core.authz.Actor;
 import dev.trimtab.core.authz.Principal;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,11 +12,13 @@ import org.jspecify.annotations.Nullable;
  * What has led to an instance.
  *
  * @param requester whose request or change began it all
+ * @param account of the requester, as in {@link Actor}
  * @param workflows how many instances of each workflow have started each other since, by a change or by {@code run}
  * @param starter null unless somebody has started this very instance
  */
 public record Cause(
         String requester,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String account,
         Map<String, Integer> workflows,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Starter starter) {
     /**
@@ -32,6 +35,7 @@ public record Cause(
     Cause startedBy(Principal principal, boolean isAuthor) {
         return new Cause(
                 requester,
+                account,
                 workflows,
                 new Starter(principal.subject(), principal.groups(), principal.method(), isAuthor));
     }
@@ -51,14 +55,22 @@ public record Cause(
     }
 
     public static Cause by(String requester) {
-        return new Cause(requester, Map.of(), null);
+        return by(new Actor(requester, null));
+    }
+
+    static Cause by(Actor requester) {
+        return new Cause(requester.name(), requester.account(), Map.of(), null);
+    }
+
+    boolean isRequestOf(Principal principal) {
+        return principal.actor().isSameAs(new Actor(requester, account));
     }
 
     /** The cause of whatever an instance starts. */
     static Cause of(Instance instance) {
         Map<String, Integer> workflows = new HashMap<>(instance.cause().workflows());
         workflows.merge(instance.workflow(), 1, Integer::sum);
-        return new Cause(instance.cause().requester(), workflows, null);
+        return new Cause(instance.cause().requester(), instance.cause().account(), workflows, null);
     }
 
     boolean isLoopFor(String workflow) {

@@ -86,7 +86,7 @@ public final class InstanceStarter {
     private Instance start(String id, Principal principal, String name, @Nullable String version, JsonNode input) {
         Workflow workflow = access.startable(principal, name, version);
         parts.library().guards().forEach(guard -> guard.checkInput(principal, name, input));
-        return start(id, workflow, Cause.by(principal.subject()).startedBy(principal, false), input, null);
+        return start(id, workflow, Cause.by(principal.actor()).startedBy(principal, false), input, null);
     }
 
     /** Starts an instance that takes no step until somebody resumes it. */
@@ -94,7 +94,7 @@ public final class InstanceStarter {
         return start(
                 runner.newId(),
                 access.startable(principal, name, null),
-                Cause.by(principal.subject()).startedBy(principal, false),
+                Cause.by(principal.actor()).startedBy(principal, false),
                 input,
                 pause);
     }
@@ -104,7 +104,7 @@ public final class InstanceStarter {
         return start(
                 keyedId(principal, key),
                 access.forAuthor(principal, name),
-                Cause.by(principal.subject()).startedBy(principal, true),
+                Cause.by(principal.actor()).startedBy(principal, true),
                 input,
                 null);
     }

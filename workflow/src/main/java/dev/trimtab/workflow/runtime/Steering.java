@@ -205,11 +205,10 @@ public final class Steering {
                     }
                     if (approved
                             && (approval.excludesRequester()
-                                    || parts.library().guards().anyMatch(guard -> guard.needsAnotherPerson(instance)))
-                            && by.equals(instance.cause().requester())) {
-                        throw new Failure.Denied(by + " asked for this; another member of " + approval.group()
-                                        + " has to approve it")
-                                .asException();
+                                    || parts.library()
+                                            .guards()
+                                            .anyMatch(guard -> guard.needsAnotherPerson(instance)))) {
+                        requireAnotherPerson(principal, instance, approval.group());
                     }
                 },
                 (engine, state, now) -> approved
@@ -231,5 +230,15 @@ public final class Steering {
                                         403,
                                         "refused by " + by + (comment.isEmpty() ? "" : ": " + comment)),
                                 now));
+    }
+
+    private static void requireAnotherPerson(Principal principal, Instance instance, String group) {
+        boolean isRequester = instance.cause().isRequestOf(principal);
+        if (isRequester || !principal.isPerson()) {
+            throw new Failure.Denied(
+                            principal.subject() + (isRequester ? " asked for this" : " is not signed in as a person")
+                                    + "; another member of " + group + " has to approve it")
+                    .asException();
+        }
     }
 }

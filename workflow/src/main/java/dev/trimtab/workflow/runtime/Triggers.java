@@ -110,7 +110,7 @@ final class Triggers {
                 .map(Instances.Kept::instance)
                 .filter(instance -> Workflow.subject(instance.workflow()).equals(transaction.principal()))
                 .map(Cause::of)
-                .orElseGet(() -> Cause.by(transaction.principal()));
+                .orElseGet(() -> Cause.by(transaction.author()));
     }
 
     /** Nothing happens if there is an instance of that id, or one for the same object. */

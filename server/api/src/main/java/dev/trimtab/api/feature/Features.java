@@ -35,7 +35,10 @@ public final class Features implements FeaturePorts, AutoCloseable {
         try {
             makers.forEach(maker -> add(parts.keep(maker.apply(platform))));
             missing = new MissingFeatures(base.targets(), gather(Feature::settings));
-            var checks = new ArrayList<>(List.of(missing, platform.ownership().check()));
+            var checks = new ArrayList<>(List.of(
+                    missing,
+                    platform.ownership().check(),
+                    platform.changeRequests().proposals()));
             checks.addAll(gather(Feature::checks));
             var stops = new ArrayList<>(List.of(Workflow.DISABLED));
             stops.addAll(gather(Feature::stops));

@@ -2,6 +2,7 @@ package dev.trimtab.api.gnmi;
 
 import dev.trimtab.codec.SetExtension;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Confirmation;
@@ -90,7 +91,7 @@ final class SetCall {
                 .map(revision -> Map.of(operations.onlyTarget("an expected revision"), revision))
                 .orElse(Map.of());
         var command = new Command(
-                        principal,
+                        wanted.getPropose() ? principal.as(Source.PROPOSAL) : principal,
                         operations.list(),
                         wanted.getComment(),
                         wanted.getIdempotencyKey(),
@@ -111,10 +112,11 @@ final class SetCall {
             Principal principal, SetOperations operations, SetOptions wanted, Commit commit) {
         if (!operations.list().isEmpty()
                 || wanted.getDryRun()
+                || wanted.getPropose()
                 || wanted.getUndoIfRefused()
                 || RevisionMetadata.given().expected(wanted).isPresent()) {
             throw Extensions.malformed("a commit cannot be amended: a Set that confirms, cancels or extends one has no"
-                    + " operations, no dry run, no undo and no expected revision");
+                    + " operations, no dry run, no proposal, no undo and no expected revision");
         }
         TargetId target =
                 operations.targets().stream().findFirst().map(RequestTarget::id).orElse(null);

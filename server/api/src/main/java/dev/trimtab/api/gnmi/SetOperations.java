@@ -50,6 +50,7 @@ final class SetOperations {
                 .map(this::replace)
                 .collect(Collectors.groupingBy(Operation::target, LinkedHashMap::new, Collectors.toList()))
                 .forEach((target, parts) -> operations.addAll(reads.find(principal, Action.WRITE, target)
+                        .or(() -> reads.find(principal, Action.PROPOSE, target))
                         .map(found -> UnionReplace.of(found.model(), parts))
                         .orElseGet(() -> List.copyOf(parts)))); // which the commit refuses
     }

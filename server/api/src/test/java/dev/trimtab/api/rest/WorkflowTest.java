@@ -1,14 +1,23 @@
 package dev.trimtab.api.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.identity.Account;
 import dev.trimtab.access.identity.TestAccounts;
 import dev.trimtab.api.rest.RestFixture.Answer;
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.ProviderAccount;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
+import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.TargetId;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -152,6 +161,50 @@ final class WorkflowTest {
         assertThat(own.text()).contains("admin asked for this");
         assertThat(other.status()).as(other.text()).isEqualTo(200);
         assertThat(until(id, "completed").at("/output/by").asText()).isEqualTo("second");
+    }
+
+    @Test
+    void theRequesterIsExcludedUnderAnotherNameAndSoIsAProgram() {
+        defined("same-person", """
+            schedule:
+              on:
+                one: {with: {type: dev.trimtab.change, target: probe, path: /lock}}
+            do:
+              - ask: {call: trimtab.approve, with: {group: administrator, question: 'Shall it?', within: PT1H, exclude-requester: true}}
+            """);
+        var workflows = rest.platform.workflows();
+        Principal ada = ofProvider("ada", "1", true);
+        workflows.starter().start(ada, "same-person", null, RestFixture.JSON.createObjectNode());
+        var edit = new Edit.Put(dev.trimtab.model.Path.parse("/lock/code"), "\"1\"", null);
+        rest.platform
+                .kernel()
+                .transactions()
+                .commit(new Command(ada, List.of(Operation.of(new TargetId("probe"), edit))));
+
+        var waiting = await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> workflows.instances(
+                                ada,
+                                one -> one.workflow().equals("same-person")
+                                        && rest.get(INSTANCES + one.id()).json().has("waiting")),
+                        all -> all.size() == 2);
+
+        for (var instance : waiting) {
+            assertThatThrownBy(() ->
+                            workflows.steering().decide(ofProvider("renamed", "1", true), instance.id(), true, ""))
+                    .hasMessageContaining("asked for this");
+            assertThatThrownBy(() ->
+                            workflows.steering().decide(ofProvider("pipeline", "2", false), instance.id(), true, ""))
+                    .hasMessageContaining("is not signed in as a person");
+            workflows.steering().decide(ofProvider("ben", "3", true), instance.id(), true, "");
+            assertThat(until(instance.id(), "completed").at("/output/by").asText())
+                    .isEqualTo("ben");
+        }
+    }
+
+    private static Principal ofProvider(String name, String subject, boolean isPerson) {
+        return new Principal(name, Set.of(Account.ADMINISTRATOR), "oidc")
+                .with(new ProviderAccount("https://login.example.org", subject, isPerson));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.trimtab.core.admission;
 
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.Catalogs;
 import dev.trimtab.core.command.Command;
@@ -93,7 +94,13 @@ public final class AdmissionChain {
                     objections.add(new Objection.Diverted(check.place(), diversion));
             }
         }
-        return new Decision(records, objections);
+        if (!source.is(Trait.PROPOSES)) {
+            return new Decision(records, objections);
+        }
+        if (objections.isEmpty() && candidate.changesAnything()) {
+            throw new IllegalStateException("no check has diverted a proposal");
+        }
+        return new Decision(List.of(), objections);
     }
 
     private static Verdict ask(AdmissionCheck check, Write write) {

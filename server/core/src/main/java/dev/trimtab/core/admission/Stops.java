@@ -20,6 +20,7 @@ record Stops(Authorizer authorizer, List<StopValue> values) {
         return system != null
                 && candidate.parts().size() == 1
                 && command.is(Trait.INTERACTIVE)
+                && !command.is(Trait.PROPOSES)
                 && command.confirmation() == null
                 && system.edits().stream().allMatch(this::stops)
                 && command.operations().stream().map(Operation::target).allMatch(TargetId.SYSTEM::equals)

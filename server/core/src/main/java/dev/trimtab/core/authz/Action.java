@@ -12,5 +12,7 @@ public enum Action {
     /** See the values of secrets, where they may be read at all. */
     REVEAL,
     /** Call YANG actions and RPCs; asked about the path of the action, such as {@code /site[site-id=a]/restart}. */
-    CALL
+    CALL,
+    /** Have writes become proposals, which somebody with {@link #WRITE} commits. See {@link Authorizer#effective}. */
+    PROPOSE
 }

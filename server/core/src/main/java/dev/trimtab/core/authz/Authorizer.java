@@ -6,6 +6,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The one policy decision point. Thread-safe and quick. */
 @FunctionalInterface
@@ -17,6 +18,17 @@ public interface Authorizer {
      *     passes it on.
      */
     PolicyDecision decide(Principal principal, Action action, TargetId target);
+
+    /** The same with the right that another one implies: whoever may write may propose. */
+    default PolicyDecision effective(Principal principal, Action action, TargetId target) {
+        PolicyDecision own = decide(principal, action, target);
+        return action != Action.PROPOSE
+                ? own
+                : PolicyDecision.of(
+                        Stream.concat(own.grants().stream(), decide(principal, Action.WRITE, target).grants().stream())
+                                .distinct()
+                                .toList());
+    }
 
     /**
      * The part of a target that {@code principal} sees.

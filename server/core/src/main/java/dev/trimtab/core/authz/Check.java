@@ -9,7 +9,7 @@ import java.util.Locale;
  * one that diverts.
  */
 public enum Check {
-    /** The policy lets the principal write there. */
+    /** The policy lets the principal write there; or it diverts a proposal to those who may. */
     RIGHTS,
     /** Values are allocated and rendered, and the result fits the model, its plugin, and the references between targets. */
     MODEL,

@@ -23,7 +23,7 @@ public record Right(Action action, Access access, List<Reason> reasons) {
     /** The rights of {@code principal} at {@code path} of a target that need not exist, one for each action. */
     public static List<Right> all(Authorizer authorizer, Principal principal, TargetId target, Path path) {
         return Stream.of(Action.values())
-                .map(action -> of(action, authorizer.decide(principal, action, target), path))
+                .map(action -> of(action, authorizer.effective(principal, action, target), path))
                 .toList();
     }
 

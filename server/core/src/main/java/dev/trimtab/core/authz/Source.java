@@ -13,6 +13,7 @@ import static dev.trimtab.core.authz.Source.Trait.ENDS_PENDING_COMMIT;
 import static dev.trimtab.core.authz.Source.Trait.FROM_FILES;
 import static dev.trimtab.core.authz.Source.Trait.INTERACTIVE;
 import static dev.trimtab.core.authz.Source.Trait.NO_ALLOCATION;
+import static dev.trimtab.core.authz.Source.Trait.PROPOSES;
 import static dev.trimtab.core.authz.Source.Trait.PUBLIC_ERRORS;
 import static dev.trimtab.core.authz.Source.Trait.REQUESTS_APPROVAL;
 import static dev.trimtab.core.authz.Source.Trait.RESTORES_RENDERED;
@@ -32,6 +33,9 @@ public enum Source {
     /** A person or a program, through any edge. */
     CLIENT(has(INTERACTIVE)),
     CLIENT_UNDO(has(INTERACTIVE, UNDO, UNDO_AT_BACKENDS)),
+    /** A client that may only propose, or asks for that. A lock concerns whoever commits the proposal. */
+    PROPOSAL(has(INTERACTIVE, PROPOSES), LOCK),
+    PROPOSED_UNDO(has(INTERACTIVE, PROPOSES, UNDO, UNDO_AT_BACKENDS), LOCK),
     WORKFLOW(has(REQUESTS_APPROVAL)),
     /** A workflow undoes somebody else's transaction, or says itself what its undo consists of. */
     WORKFLOW_UNDO(has(REQUESTS_APPROVAL, UNDO, UNDO_AT_BACKENDS)),
@@ -78,6 +82,8 @@ public enum Source {
     public enum Trait {
         /** A client waits for the answer. A lock refuses even a command that changes nothing, and the command can count as a stop. */
         INTERACTIVE,
+        /** It is never committed, and changes no record. Its difference becomes a change request. */
+        PROPOSES,
         /** If it needs an approval, the server files the request. */
         REQUESTS_APPROVAL,
         /** It brings back earlier values. Plugins are told so, and the number of its operations has no bound. */
@@ -127,6 +133,7 @@ public enum Source {
     public Source undo() {
         return switch (this) {
             case CLIENT -> CLIENT_UNDO;
+            case PROPOSAL -> PROPOSED_UNDO;
             case WORKFLOW -> WORKFLOW_UNDO;
             default -> throw new IllegalStateException(this + " asks for no undo");
         };

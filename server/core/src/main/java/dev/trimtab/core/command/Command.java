@@ -1,6 +1,7 @@
 package dev.trimtab.core.command;
 
 import com.google.common.collect.Maps;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
@@ -179,6 +180,27 @@ public record Command(
                 confirmation,
                 undone,
                 lineages);
+    }
+
+    /** The same command of a client as a proposal. */
+    public Command asProposal() {
+        return new Command(
+                principal,
+                operations,
+                comment,
+                idempotencyKey,
+                expected,
+                dryRun,
+                records,
+                is(Trait.UNDO) ? Source.PROPOSED_UNDO : Source.PROPOSAL,
+                confirmation,
+                undone,
+                lineages);
+    }
+
+    /** The right that its operations need. */
+    public Action right() {
+        return is(Trait.PROPOSES) ? Action.PROPOSE : Action.WRITE;
     }
 
     /** The same as a dry run. */

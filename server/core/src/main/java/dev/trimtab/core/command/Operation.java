@@ -3,10 +3,12 @@ package dev.trimtab.core.command;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.Allocation;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -80,5 +82,12 @@ public sealed interface Operation {
          * @param annotations the tree's list of the annotations of all nodes below the root; null if it has none
          */
         Optional<Failure> failure(Instance at, @Nullable NormalizedNode node, @Nullable NormalizedNode annotations);
+    }
+
+    /** The operation that makes an edit. */
+    static Operation of(TargetId target, Edit edit) {
+        return edit instanceof Edit.Put put
+                ? new Replace(target, put.path(), new Value.Json(put.json().getBytes(StandardCharsets.UTF_8), true))
+                : new Delete(target, edit.path());
     }
 }

@@ -35,7 +35,13 @@ record Built(Candidate candidate, Transaction transaction, byte[] payload, List<
         PendingCommand pending = candidate.pending();
         Command command = pending.command();
         var transaction = new Transaction(
-                0, now, command.principal().subject(), command.comment(), pending.key(), candidate.changes());
+                0,
+                now,
+                command.principal().subject(),
+                command.principal().actor().account(),
+                command.comment(),
+                pending.key(),
+                candidate.changes());
         return new Built(candidate, transaction, TransactionCodec.encode(transaction), records);
     }
 

@@ -169,6 +169,10 @@ public final class ReadService {
         }
     }
 
+    public Authorizer authorizer() {
+        return authorizer;
+    }
+
     /** Whether {@code principal} may change everything in a target. */
     public boolean mayChangeAll(Principal principal, TargetId target) {
         return authorizer.decide(principal, Action.WRITE, target).allows(Path.ROOT);

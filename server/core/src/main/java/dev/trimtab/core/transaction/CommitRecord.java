@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -136,13 +135,7 @@ record CommitRecord(
         if (failed != null) {
             return store.transaction(failed.transaction()).map(TransactionCodec::decode);
         }
-        for (var log = ReverseHistory.of(store, anchor, Long.MAX_VALUE); revision > 0 && log.hasNext(); ) {
-            Transaction next = log.next();
-            if (Objects.requireNonNull(next.targets().get(anchor)).revision().value() == revision) {
-                return Optional.of(next);
-            }
-        }
-        return Optional.empty();
+        return ReverseHistory.find(store, anchor, revision);
     }
 
     private JsonNode encode() {

@@ -16,12 +16,9 @@ import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.target.catalog.TargetCatalog;
-import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,15 +78,8 @@ final class DestructiveEffects {
     static List<Operation> operations(Map<TargetId, TargetChange> changes) {
         return changes.entrySet().stream()
                 .filter(change -> change.getValue().migrated().isEmpty())
-                .flatMap(change -> change.getValue().edits().stream().map(edit -> operation(change.getKey(), edit)))
+                .flatMap(change -> change.getValue().edits().stream().map(edit -> Operation.of(change.getKey(), edit)))
                 .toList();
-    }
-
-    private static Operation operation(TargetId target, Edit edit) {
-        return edit instanceof Edit.Put put
-                ? new Operation.Replace(
-                        target, put.path(), new Value.Json(put.json().getBytes(StandardCharsets.UTF_8), true))
-                : new Operation.Delete(target, edit.path());
     }
 
     /** The effects of each removal of a target that a command may lead to. Once it is committed, the adapters are gone. */

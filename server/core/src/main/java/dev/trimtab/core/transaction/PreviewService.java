@@ -47,7 +47,8 @@ public final class PreviewService {
      */
     public Preview preview(Command command) {
         rights.checkBounds(command);
-        return preview(command, mistakes -> rights.authorize(command, Action.WRITE, mistakes));
+        Action right = rights.orProposal(command).right();
+        return preview(command, mistakes -> rights.authorize(command, right, mistakes));
     }
 
     private Preview preview(Command command, Function<Mistakes, List<Operation>> allowedOperations) {

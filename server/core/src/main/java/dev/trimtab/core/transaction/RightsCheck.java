@@ -32,6 +32,24 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
     private static final int COMMENT_MAX = 1000;
     private static final int KEY_MAX = 200;
 
+    /** Turns a client's command into a proposal if a part of it is allowed only as that. */
+    Command orProposal(Command command) {
+        Principal principal = command.principal();
+        if (!command.is(Trait.INTERACTIVE) || principal.proposal() != null) {
+            return command;
+        }
+        Map<TargetId, PolicyDecision> writer = new HashMap<>();
+        for (Operation operation : command.operations()) {
+            PolicyDecision decision = writer.computeIfAbsent(
+                    operation.target(), target -> authorizer.decide(principal, Action.WRITE, target));
+            if (!allows(decision, operation)
+                    && allows(authorizer.decide(principal, Action.PROPOSE, operation.target()), operation)) {
+                return command.asProposal();
+            }
+        }
+        return command;
+    }
+
     /**
      * The steps of a command, by target. None for one of the server's own undos, which have no bounds: the builder decodes them.
      *
@@ -43,7 +61,7 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
         }
         checkBounds(command);
         var mistakes = new Mistakes(command);
-        List<Operation> allowed = authorize(command, Action.WRITE, mistakes);
+        List<Operation> allowed = authorize(command, command.right(), mistakes);
         refuseRevisionsOfOthers(command, allowed, mistakes);
         Map<TargetId, PendingCommand.DecodedSteps> decoded = decode(allowed, mistakes);
         mistakes.failIfAny();
@@ -69,7 +87,8 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
     }
 
     void checkBounds(Command command) {
-        if (!command.is(Trait.UNDO)) { // one operation can add many entries, and their undo deletes each
+        // One operation can add many entries. Its undo, and the commit of its proposal, have one for each.
+        if (!command.is(Trait.UNDO) && command.principal().proposal() == null) {
             checkCount((int) command.operations().stream()
                     .filter(operation -> !(operation instanceof Operation.Require))
                     .count());
@@ -89,7 +108,7 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
         List<Operation> allowed = new ArrayList<>(command.operations().size());
         for (Operation operation : command.operations()) {
             PolicyDecision decision = decisions.computeIfAbsent(
-                    operation.target(), target -> authorizer.decide(principal, action, target));
+                    operation.target(), target -> authorizer.effective(principal, action, target));
             if (allows(decision, operation)) {
                 allowed.add(operation);
             } else {

@@ -20,23 +20,17 @@ import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
-import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.CanonicalValues;
 import dev.trimtab.engine.tree.Edit;
-import dev.trimtab.engine.tree.KeptAnnotations;
 import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.model.Value;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -241,7 +235,7 @@ final class Rollback {
         if (!present.revision().equals(change.revision())) {
             conflicts.add(new Place(target, Path.ROOT));
         }
-        operations.add(new Operation.Replace(target, Path.ROOT, json(migrated.config())));
+        operations.add(Operation.of(target, new Edit.Put(Path.ROOT, migrated.config(), null)));
     }
 
     private void undo(TargetId target, TargetChange change, TargetSnapshot present) {
@@ -310,42 +304,9 @@ final class Rollback {
         }
     }
 
-    /** Annotations come back after their nodes, which lose them when they are replaced. */
     private void undo(TargetId target, Stream<Edit> edits, Optional<TargetSnapshot> present) {
-        edits.sorted(Comparator.comparing(edit -> Annotations.isAt(edit.path())))
-                .forEach(edit -> undo(target, edit, present));
-    }
-
-    private void undo(TargetId target, Edit edit, Optional<TargetSnapshot> present) {
-        switch (edit) {
-            case Edit.Put(Path path, var _, var before)
-            when before == null -> operations.add(new Operation.Delete(target, path));
-            case Edit.Put(Path path, var _, String before)
-            when present.isPresent() -> change(target, path, before, present.get());
-            case Edit.Put(Path path, var _, String before) ->
-                operations.add(new Operation.Replace(target, path, json(before)));
-            case Edit.Delete(Path path, String before) ->
-                operations.add(new Operation.Replace(target, path, json(before)));
-        }
-    }
-
-    /** Gives a node the value before, and leaves it the annotations that other transactions gave it. */
-    private void change(TargetId target, Path path, String before, TargetSnapshot present) {
-        Instance at = PathResolver.resolve(present.model(), path);
-        if (at.schema().kind() != SchemaNode.Kind.LIST) { // a value, which an update replaces
-            operations.add(new Operation.Update(target, path, json(before)));
-            return;
-        }
-        operations.add(new Operation.Replace(target, path, json(before)));
-        NormalizedNode root = present.read(YangInstanceIdentifier.of()).orElseThrow();
-        for (Match annotated : KeptAnnotations.of(present.model(), root, at, before)) {
-            String json = JsonWriter.text(annotated.instance().schema(), annotated.node());
-            operations.add(new Operation.Replace(target, annotated.instance().path(), json(json)));
-        }
-    }
-
-    private static Value json(String text) {
-        return new Value.Json(text.getBytes(StandardCharsets.UTF_8), true);
+        operations.addAll(
+                EditOperations.of(target, edits.flatMap(edit -> TreeEdits.reverse(List.of(edit)).stream()), present));
     }
 
     /** A value that has only been made canonical since is still the same, and so is an unordered list in another order. */

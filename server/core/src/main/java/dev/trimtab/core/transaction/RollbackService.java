@@ -144,11 +144,11 @@ public final class RollbackService {
         rollback.requireOwnChanges();
         rollback.protectRemovedTargets();
         rollback.guardAgainstErasure(store, erasure);
-        Command command = rollback.command(request);
+        Command command = rights.orProposal(rollback.command(request));
         if (Maps.filterValues(transaction.targets(), change -> !change.isOnlyRendered()).keySet().stream()
                         .anyMatch(isGone)
                 || !rights.mayDoAll(command, Action.ROLLBACK)
-                || !rights.mayDoAll(command, Action.WRITE)) {
+                || !rights.mayDoAll(command, command.right())) {
             // Without the places: the history does not show all of them to everybody.
             var denied = new Failure.Denied(
                     principal.subject() + " may not undo transaction " + index + ", or not all of what it changed");

@@ -261,7 +261,8 @@ public final class TransactionService implements AutoCloseable {
         var stopwatch = new Stopwatch();
         long shown = shown();
         try {
-            CommitResult result = carryOut(command, rights.check(command), key, abandoned, stopwatch);
+            Command allowed = rights.orProposal(command);
+            CommitResult result = carryOut(allowed, rights.check(allowed), key, abandoned, stopwatch);
             result.requireNoDenialBut(Check.LOCK); // a dry run shows the difference also while one has to wait
             answered(stopwatch, result.index() > shown ? result.index() : 0, null);
             audit.done(command, action, result);
@@ -290,7 +291,7 @@ public final class TransactionService implements AutoCloseable {
      * @throws FailureException if it has no candidate: for the lack of rights, or because it does not fit the model
      */
     public CommitResult tryOut(Command command) {
-        Command dryRun = command.asDryRun();
+        Command dryRun = rights.orProposal(command.asDryRun());
         try {
             return withVisibleEffects(
                     dryRun, carryOut(dryRun, rights.check(dryRun), IdempotencyKey.NONE, () -> false, new Stopwatch()));
@@ -389,7 +390,7 @@ public final class TransactionService implements AutoCloseable {
      * @throws MistakesException with everything that is wrong
      */
     public void examine(Command command) {
-        rights.check(command);
+        rights.check(rights.orProposal(command));
     }
 
     private Revision revision(Command command) {

@@ -106,7 +106,7 @@ record VisibleFailures(Authorizer authorizer) {
         if (reader.isEverything()) {
             return violations;
         }
-        PolicyDecision writer = authorizer.decide(principal, Action.WRITE, target);
+        PolicyDecision writer = authorizer.effective(principal, Action.PROPOSE, target);
         Predicate<Violation> isHidden = violation -> reader.access(violation.path()) == Access.NONE
                 && (writer.access(violation.path()) == Access.NONE
                         || BETWEEN_PLACES.contains(String.valueOf(violation.appTag())));

@@ -211,7 +211,9 @@ public final class PastService {
                 break; // nobody can read any more what it and the ones before it set
             }
             if (search.look(transaction.index(), change)) {
-                transactions.add(transaction.withoutEdits());
+                transactions.add(transaction
+                        .withoutEdits()
+                        .commented(transaction.commentFor(principal, reads.authorizer(), earlier)));
             }
         }
         List<Blame.Leaf> found = new ArrayList<>();

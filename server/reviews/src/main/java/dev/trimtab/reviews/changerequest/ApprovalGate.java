@@ -10,7 +10,6 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
-import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
@@ -18,7 +17,6 @@ import dev.trimtab.reviews.changerequest.ChangeRequest.Decision;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
 import dev.trimtab.reviews.changerequest.RequestStore.Stored;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +30,13 @@ public final class ApprovalGate {
     private final Kernel kernel;
     private final RequestStore requests;
     private final Filing filing;
+    private final Proposals proposals;
 
-    ApprovalGate(Kernel kernel, RequestStore requests, Filing filing) {
+    ApprovalGate(Kernel kernel, RequestStore requests, Filing filing, Proposals proposals) {
         this.kernel = kernel;
         this.requests = requests;
         this.filing = filing;
+        this.proposals = proposals;
     }
 
     /** Lets a change pass with an approval of exactly its difference, which it uses up; diverts any other. A dry run uses none. */
@@ -45,12 +45,16 @@ public final class ApprovalGate {
             Difference difference,
             SortedMap<String, Set<String>> rules,
             Map<TargetId, Set<String>> concerned) {
+        if (Proposals.isCommit(write.command())) {
+            proposals.requireApprovals(write, rules);
+            return Verdict.ALLOW;
+        }
         var needed = new Referral(this, difference, rules, concerned, List.of());
         Command command = write.command();
         return approvals(command.principal(), needed)
-                .filter(_ -> !command.dryRun())
+                .filter(_ -> !command.dryRun() && !command.is(Trait.PROPOSES))
                 .findFirst()
-                .<Verdict>map(one -> new Verdict.Allow(use(one, write)))
+                .<Verdict>map(one -> new Verdict.Allow(requests.use(one, one.request(), write)))
                 .orElseGet(() -> new Verdict.Divert(needed));
     }
 
@@ -67,7 +71,9 @@ public final class ApprovalGate {
         var needed = new Referral(this, Difference.of(call), rules, Map.of(call.target(), rules.keySet()), List.of());
         for (Stored approval : approvals(call.principal(), needed).toList()) {
             ChangeRequest unused = approval.request();
-            if (requests.replace(approval, unused.committedAt(kernel.clock().instant()))) {
+            if (requests.replace(
+                    approval,
+                    unused.committedBy(call.principal(), kernel.clock().instant()))) {
                 return () -> requests.find(unused.id()).ifPresent(used -> requests.replace(used, unused));
             }
         }
@@ -94,20 +100,9 @@ public final class ApprovalGate {
                 operations));
     }
 
-    /** Marks the approval as used and removes its change set, also if the change does not come from that set. */
-    private List<RecordChange> use(Stored approval, Write write) {
-        List<RecordChange> records = new ArrayList<>();
-        records.add(approval.replacedBy(approval.request().committedAt(write.time())));
-        requests.draft(approval.request())
-                .filter(draft -> write.command().records().stream()
-                        .noneMatch(own -> own.key().equals(draft.key())))
-                .ifPresent(draft -> records.add(RecordChange.remove(draft)));
-        return records;
-    }
-
     /** Git and workflows cannot ask, so their request is made here. They send the change again until it is decided. */
     FailureException refusal(Principal author, String comment, Referral needed, boolean isWhole) {
-        Optional<Stored> known = filing.same(author, needed)
+        Optional<Stored> known = filing.same(author, needed.difference(), needed.rules(), false)
                 .takeWhile(one -> one.status() != Status.COMMITTED) // a later approval has settled what came before
                 .filter(one -> one.status().isOpen() || one.status() == Status.REJECTED)
                 .findFirst();

@@ -1,6 +1,7 @@
 package dev.trimtab.reviews.changerequest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.trimtab.core.authz.Actor;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changeset.ChangeSet;
@@ -21,18 +22,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A difference that waits for reviewers. Its members are stored as JSON under these names.
  *
+ * @param account of its author, as in {@link Actor}
  * @param isByPerson false for a service account, a workflow or Git. It is not known who is behind those, so two people have to approve.
  * @param digest of the {@link Difference}; never shown
  * @param hasGuesses whether the author cannot read all that it writes
  * @param targets without those that only services change
- * @param needs the rules that it falls under, each with its approver groups; none if {@linkplain #reviewerCommits a reviewer commits it}
- * @param draft null if the author sends the change again by itself
+ * @param needs the rules that it falls under, each with its approver groups; a proposal can have none
+ * @param draft null if the author sends the change again by itself, and for a proposal that was no change set
  * @param committed when the change was made; null before that
  * @param outputs the targets that only services change and that rules protect, each with the names of those rules; the author may not know them
+ * @param proposal null for a request for approval, and for the proposal of a loop
  */
 public record ChangeRequest(
         String id,
         String author,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String account,
         boolean isByPerson,
         String comment,
         Instant created,
@@ -43,7 +47,8 @@ public record ChangeRequest(
         @Nullable Draft draft,
         List<Decision> decisions,
         @Nullable Instant committed,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> outputs) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Set<String>> outputs,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Proposal proposal) {
 
     public ChangeRequest {
         outputs = Objects.requireNonNullElse(outputs, Map.of()); // most records lack it
@@ -82,8 +87,30 @@ public record ChangeRequest(
      * One person's approval or rejection.
      *
      * @param groups the approver groups that the person was in
+     * @param isByWriter whether the person had the right to make the change; only noted for a proposal
      */
-    public record Decision(String by, boolean approves, Instant time, String comment, Set<String> groups) {}
+    public record Decision(
+            String by,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String account,
+
+            boolean approves,
+            Instant time,
+            String comment,
+            Set<String> groups,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isByWriter) {
+        Actor actor() {
+            return new Actor(by, account);
+        }
+    }
+
+    /**
+     * Marks a request whose stored difference a writer commits, in their own name.
+     *
+     * @param undoes the transaction that it takes back; 0 for none
+     * @param committer empty until it is committed
+     */
+    public record Proposal(long undoes, String committer) {}
 
     /** A submitted change set is a request by itself, with the same id. */
     static ChangeRequest of(Submitted submitted) {
@@ -91,6 +118,7 @@ public record ChangeRequest(
         return new ChangeRequest(
                 set.id(),
                 submitted.author(),
+                null,
                 false,
                 set.title(),
                 set.created(),
@@ -101,12 +129,13 @@ public record ChangeRequest(
                 new Draft(set.id(), 0, false),
                 List.of(),
                 null,
-                Map.of());
+                Map.of(),
+                null);
     }
 
-    /** Whether one of its author's reviewers commits it in their own name. Otherwise its author does, once it is approved. */
+    /** Whether it is a loop's proposal, which takes no approvals: one of the loop's reviewers commits it in their own name. */
     public boolean reviewerCommits() {
-        return needs.isEmpty();
+        return needs.isEmpty() && proposal == null;
     }
 
     /** Whether it is for the call of an action, and not for a change. */
@@ -129,7 +158,7 @@ public record ChangeRequest(
     }
 
     boolean madeBy(Principal principal) {
-        return principal.subject().equals(author);
+        return principal.actor().isSameAs(new Actor(author, account));
     }
 
     public Instant expires() {
@@ -152,7 +181,12 @@ public record ChangeRequest(
     /** Whether its approvals are enough for these rules. */
     boolean satisfies(Map<String, Set<String>> rules) {
         long people = decisions.stream().filter(Decision::approves).count() + (isByPerson ? 1 : 0);
-        return people >= 2 && missing(rules).isEmpty();
+        return (rules.isEmpty() || people >= 2) && missing(rules).isEmpty() && !lacksWriter();
+    }
+
+    /** Whether it is a proposal that nobody with the right to make the change has approved. */
+    boolean lacksWriter() {
+        return proposal != null && decisions.stream().noneMatch(one -> one.approves() && one.isByWriter());
     }
 
     Optional<Decision> rejection() {
@@ -162,19 +196,20 @@ public record ChangeRequest(
     /** A person's decision replaces their earlier one. */
     ChangeRequest with(Decision decision) {
         List<Decision> all = new ArrayList<>(decisions);
-        all.removeIf(earlier -> earlier.by().equals(decision.by()));
+        all.removeIf(earlier -> earlier.actor().isSameAs(decision.actor()));
         all.add(decision);
-        return with(all, committed);
+        return with(all, committed, proposal);
     }
 
-    ChangeRequest committedAt(Instant time) {
-        return with(decisions, time);
+    ChangeRequest committedBy(Principal principal, Instant time) {
+        return with(decisions, time, proposal == null ? null : new Proposal(proposal.undoes(), principal.subject()));
     }
 
-    private ChangeRequest with(List<Decision> all, @Nullable Instant time) {
+    private ChangeRequest with(List<Decision> all, @Nullable Instant time, @Nullable Proposal next) {
         return new ChangeRequest(
                 id,
                 author,
+                account,
                 isByPerson,
                 comment,
                 created,
@@ -185,6 +220,7 @@ public record ChangeRequest(
                 draft,
                 all,
                 time,
-                outputs);
+                outputs,
+                next);
     }
 }

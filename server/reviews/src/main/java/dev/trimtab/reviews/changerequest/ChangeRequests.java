@@ -11,7 +11,6 @@ import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
-import dev.trimtab.reviews.changerequest.ChangeRequest.Decision;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Draft;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
 import dev.trimtab.reviews.changerequest.RequestStore.Stored;
@@ -25,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The changes that wait for reviewers, and what reviewers do with them. Thread-safe. See ADRs 79 and 88. */
+/** The changes that wait for reviewers, and what reviewers do with them. Thread-safe. See ADRs 79, 88 and 132. */
 public final class ChangeRequests {
     public static final int COMMENT_MAX = 1000;
     private static final int DECISIONS_MAX = 20;
@@ -37,6 +36,7 @@ public final class ChangeRequests {
     private final RequestAccess access;
     private final Filing filing;
     private final ApprovalGate gate;
+    private final Proposals proposals;
 
     /** Finds the reviewers who commit an author's requests. The answer is not cached. */
     @FunctionalInterface
@@ -54,7 +54,8 @@ public final class ChangeRequests {
         this.requests = new RequestStore(kernel, changeSets, reviewers);
         this.access = new RequestAccess(kernel.authorizer(), requests, reviewers);
         this.filing = new Filing(kernel, changeSets, requests);
-        this.gate = new ApprovalGate(kernel, requests, filing);
+        this.proposals = new Proposals(kernel, requests, access, filing);
+        this.gate = new ApprovalGate(kernel, requests, filing, proposals);
         changeSets
                 .submitted()
                 .share((principal, set) -> access.view(principal, requests.stored(set))
@@ -69,6 +70,10 @@ public final class ChangeRequests {
 
     public Filing filing() {
         return filing;
+    }
+
+    public Proposals proposals() {
+        return proposals;
     }
 
     public ApprovalGate gate() {
@@ -133,7 +138,9 @@ public final class ChangeRequests {
         }
         if (request.hasGuesses() && request.madeBy(principal)) {
             Draft draft = request.draft();
-            return draft != null && view.status().isOpen()
+            return draft != null
+                            && request.author().equals(principal.subject())
+                            && view.status().isOpen()
                     ? changeSets.review(principal, draft.id()).preview().changes()
                     : Map.of();
         }
@@ -165,12 +172,8 @@ public final class ChangeRequests {
             Stored stored = requests.find(id).orElseThrow(() -> notFound(id));
             requireMayDecide(principal, access.view(principal, stored).orElseThrow(() -> notFound(id)));
             ChangeRequest next = stored.request()
-                    .with(new Decision(
-                            principal.subject(),
-                            approves,
-                            kernel.clock().instant(),
-                            comment,
-                            access.groups(principal, stored)));
+                    .with(access.decision(
+                            principal, stored, approves, kernel.clock().instant(), comment));
             if (next.reviewerCommits()) {
                 if (approves) {
                     throw precondition("request " + id + " needs no approval; a reviewer commits or rejects it");
@@ -192,21 +195,37 @@ public final class ChangeRequests {
 
     private static void requireMayDecide(Principal principal, View view) {
         ChangeRequest request = view.request();
-        if (!view.status().isOpen()) {
-            throw precondition(
-                    "request " + request.id() + " is " + view.status().word());
-        }
+        requireOpen(request.id(), view.status());
         if (!view.mayDecide()) {
-            String why = request.reviewerCommits()
-                    ? "is none of its reviewers"
-                    : RequestAccess.isPerson(principal)
-                            ? "is in none of its approver groups"
-                                    + (request.outputs().isEmpty() ? "" : ", or may not read what their rules protect")
-                            : "is not signed in as a person";
+
             throw new Failure.Denied("somebody else has to decide on request " + request.id() + ": "
-                            + principal.subject() + " " + (request.madeBy(principal) ? "has made it" : why))
+                            + principal.subject() + " " + whyNot(principal, request))
                     .asException();
         }
+    }
+
+    private static String whyNot(Principal principal, ChangeRequest request) {
+        if (request.madeBy(principal)) {
+            return "has made it";
+        }
+        if (request.reviewerCommits()) {
+            return "is none of its reviewers";
+        }
+        if (!principal.isPerson()) {
+            return "is not signed in as a person";
+        }
+        if (request.needs().isEmpty()) {
+            return "may not make this change";
+        }
+        return "is in none of its approver groups"
+                + (request.outputs().isEmpty() ? "" : ", or may not read what their rules protect");
+    }
+
+    /** Whether a request has all approvals that it needs for a commit by this principal. */
+    public boolean mayCommit(Principal principal, String id) {
+        return requests.find(id)
+                .filter(one -> access.mayCommit(principal, one, kernel.clock().instant()))
+                .isPresent();
     }
 
     /** Removes a request. Approvers can do that for a program, which may then ask again. */
@@ -225,6 +244,12 @@ public final class ChangeRequests {
             }
         }
         throw new Failure.Unavailable("the request", Duration.ofSeconds(1)).asException();
+    }
+
+    public static void requireOpen(String id, Status status) {
+        if (!status.isOpen()) {
+            throw precondition("request " + id + " is " + status.word());
+        }
     }
 
     static void checkComment(String comment) {

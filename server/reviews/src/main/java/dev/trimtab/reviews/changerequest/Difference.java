@@ -5,9 +5,12 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.admission.Call;
 import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.candidate.UnreadableWrites;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
@@ -15,6 +18,7 @@ import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -66,6 +70,31 @@ public record Difference(
                         part.rendered().stream().flatMap(rendered -> rendered.deferred().stream()))
                 .toList();
         return new TargetChange(change.model(), change.revision(), edits, change.migrated(), change.requested());
+    }
+
+    /** The same for a proposal, whose deletes are guesses too: an answer that nothing changes would tell what is absent. */
+    static Difference ofProposal(Write write, Authorizer authorizer) {
+        Difference all = of(write, authorizer).sorted(write);
+        Command command = write.command();
+        all.changes.replaceAll((target, change) -> change.with(command.lineageAt(target)));
+        command.operations().stream()
+                .filter(one -> one instanceof Operation.Delete
+                        && !authorizer
+                                .decide(command.principal(), Action.READ, one.target())
+                                .allows(one.path()))
+                .forEach(one -> all.guesses
+                        .computeIfAbsent(one.target(), _ -> new ArrayList<>())
+                        .add(one.path()));
+        return all;
+    }
+
+    /** Whether it has these values before and after, whoever writes them. */
+    boolean hasSameValues(Map<TargetId, TargetChange> others) {
+        return digestOf(changes).equals(digestOf(others));
+    }
+
+    private static String digestOf(Map<TargetId, TargetChange> changes) {
+        return new Difference(new TreeMap<>(changes), new TreeMap<>(), "").digest();
     }
 
     /** The noun for it in messages. */

@@ -4,11 +4,16 @@ import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Objection;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.StoredRecord;
+import dev.trimtab.core.log.history.ReverseHistory;
+import dev.trimtab.core.log.history.Transaction;
+import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Draft;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Proposal;
 import dev.trimtab.reviews.changerequest.ChangeRequests.View;
 import dev.trimtab.reviews.changerequest.RequestStore.Stored;
 import dev.trimtab.reviews.changeset.ChangeSet;
@@ -17,8 +22,12 @@ import dev.trimtab.reviews.changeset.ConflictsException;
 import dev.trimtab.reviews.changeset.Review;
 import dev.trimtab.reviews.changeset.SubmittedSets;
 import dev.trimtab.reviews.changeset.SubmittedSets.Submitted;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +45,7 @@ public final class Filing {
         this.requests = requests;
     }
 
-    /** Submits a proposal. It replaces the author's earlier ones for the same leaves and targets; an equal one stays as it is. Returns its id. */
+    /** Submits a loop's proposal. It replaces the author's earlier ones for the same leaves and targets; an equal one stays as it is. Returns its id. */
     synchronized String submit(Command command, List<Operation> operations) {
         SubmittedSets sets = changeSets.submitted();
         String author = command.principal().subject();
@@ -148,48 +157,105 @@ public final class Filing {
         if (!review.conflicts().isEmpty()) {
             throw new ConflictsException(review.conflicts());
         }
-        Referral needed = examine(author, review.set().operations())
+        String why = comment.isEmpty() ? review.set().title() : comment;
+        var draft = new Draft(changeSet, version, isTemporary);
+        Command command = new Command(author, review.set().operations(), why, "", Map.of(), true)
+                .withLineages(review.set().lineages());
+        List<Objection> objections = kernel.transactions().commit(command).objections();
+        Stored stored = propose(command, objections, draft)
+                .or(() -> Referral.among(objections).map(needed -> file(author, why, needed, draft)))
                 .orElseThrow(() -> ChangeRequests.precondition(
-                        "no rule is about change set " + changeSet + "; it can be committed"));
-        Stored stored = file(
-                author,
-                comment.isEmpty() ? review.set().title() : comment,
-                needed,
-                new Draft(changeSet, version, isTemporary));
+                        author.source().is(Trait.PROPOSES)
+                                ? "change set " + changeSet + " changes nothing"
+                                : "no rule is about change set " + changeSet + "; it can be committed"));
         return new View(stored.request(), stored.status(), false, true);
     }
 
-    synchronized Stored file(Principal author, String comment, Referral needed, @Nullable Draft draft) {
-        Optional<Stored> open =
-                same(author, needed).filter(one -> one.status().isOpen()).findFirst();
+    /** Files a command as a proposal. One dry run gives both its difference and the rules that it falls under. */
+    Stored propose(Command command) {
+        Draft draft = command.records().stream()
+                .flatMap(record ->
+                        ChangeSets.idOf(command.principal(), record)
+                                .map(id -> new Draft(id, record.base(), false))
+                                .stream())
+                .findFirst()
+                .orElse(null);
+        if (command.records().size() > (draft == null ? 0 : 1)) {
+            throw new Failure.Denied("this cannot be proposed, since it changes more than the configuration")
+                    .asException();
+        }
+        return propose(command, kernel.transactions().commit(command.asDryRun()).objections(), draft)
+                .orElseThrow(() -> ChangeRequests.precondition(
+                        "somebody has just made this change, so there is nothing to propose"));
+    }
+
+    /** Empty unless the objections to a dry run make a proposal of it. */
+    private Optional<Stored> propose(Command command, List<Objection> objections, @Nullable Draft draft) {
+        return Proposals.among(objections)
+                .map(difference -> file(
+                        command.principal(),
+                        command.comment(),
+                        difference,
+                        Referral.among(objections).orElse(null),
+                        draft,
+                        new Proposal(undoneBy(command), "")));
+    }
+
+    private long undoneBy(Command command) {
+        return command.undone().entrySet().stream()
+                .findFirst()
+                .flatMap(one -> ReverseHistory.find(
+                        kernel.store(), one.getKey(), one.getValue().revision().value()))
+                .map(Transaction::index)
+                .orElse(0L);
+    }
+
+    Stored file(Principal author, String comment, Referral needed, @Nullable Draft draft) {
+        return file(author, comment, needed.difference(), needed, draft, null);
+    }
+
+    private synchronized Stored file(
+            Principal author,
+            String comment,
+            Difference difference,
+            @Nullable Referral needed,
+            @Nullable Draft draft,
+            @Nullable Proposal proposal) {
+        SortedMap<String, Set<String>> rules = needed == null ? Collections.emptySortedMap() : needed.rules();
+        Optional<Stored> open = same(author, difference, rules, proposal != null)
+                .filter(one -> one.status().isOpen())
+                .findFirst();
         if (open.isPresent()) {
             return open.get();
         }
-        Difference difference = needed.difference();
+
         var request = new ChangeRequest(
                 ChangeSet.newId(),
                 author.subject(),
-                RequestAccess.isPerson(author),
+                author.actor().account(),
+                author.isPerson(),
                 comment,
                 kernel.clock().instant(),
                 difference.digest(),
                 !difference.guesses().isEmpty(),
                 difference.ownTargets().stream().map(TargetId::value).toList(),
-                needed.rules(),
+                rules,
                 draft,
                 List.of(),
                 null,
-                needed.outputs());
+                needed == null ? Map.of() : needed.outputs(),
+                proposal);
         requests.add(request, difference.changes());
         return requests.find(request.id()).orElseThrow(() -> ChangeRequests.notFound(request.id()));
     }
 
     /** The author's requests for this difference under these rules. */
-    Stream<Stored> same(Principal author, Referral needed) {
-        String digest = needed.difference().digest();
+    Stream<Stored> same(Principal author, Difference difference, Map<String, Set<String>> rules, boolean isProposal) {
+        String digest = difference.digest();
         return requests.ofApproval().stream()
                 .filter(one -> one.request().madeBy(author)
                         && one.request().digest().equals(digest)
-                        && one.request().needs().equals(needed.rules()));
+                        && one.request().needs().equals(rules)
+                        && (one.request().proposal() != null) == isProposal);
     }
 }

@@ -78,8 +78,12 @@ public record Referral(
 
     static String needs(String noun, Map<String, Set<String>> rules) {
         return rules.entrySet().stream()
-                .map(rule -> String.join(" or ", new TreeSet<>(rule.getValue())) + " (rule " + rule.getKey() + ")")
+                .map(rule -> approvers(rule.getKey(), rule.getValue()))
                 .collect(Collectors.joining(" and by ", "the " + noun + " needs approval by ", ""));
+    }
+
+    static String approvers(String rule, Set<String> groups) {
+        return String.join(" or ", new TreeSet<>(groups)) + " (rule " + rule + ")";
     }
 
     static String waits(ChangeRequest request) {

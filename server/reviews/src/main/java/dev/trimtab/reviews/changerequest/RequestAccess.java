@@ -8,9 +8,12 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Decision;
+import dev.trimtab.reviews.changerequest.ChangeRequest.Proposal;
 import dev.trimtab.reviews.changerequest.ChangeRequest.Status;
 import dev.trimtab.reviews.changerequest.ChangeRequests.View;
 import dev.trimtab.reviews.changerequest.RequestStore.Stored;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +27,6 @@ import java.util.stream.Stream;
  * output of services.
  */
 record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequests.Reviewers reviewers) {
-    /** How people sign in. Service tokens and certificates are for programs. */
-    private static final Set<String> OF_PEOPLE = Set.of("password", "token", "oidc");
 
     /** Empty if the request does not exist for this principal. */
     Optional<View> view(Principal principal, Stored stored) {
@@ -42,9 +43,10 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
                         .of(request.author())
                         .filter(all -> all.test(principal))
                         .isPresent()
-                : isPerson(principal) && !groups(principal, stored).isEmpty();
+                : principal.isPerson()
+                        && (!groups(principal, stored).isEmpty() || isWriterOfProposal(principal, stored));
         boolean standsIn = !request.reviewerCommits()
-                && isPerson(principal)
+                && principal.isPerson()
                 && !request.isByPerson()
                 && mayDoAll(principal, Action.WRITE, stored);
         return Optional.of(new View(
@@ -58,7 +60,7 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
     private boolean knowsTargets(Principal principal, ChangeRequest request) {
         return request.targets().stream()
                 .map(TargetId::new)
-                .anyMatch(target -> Stream.of(Action.READ, Action.WRITE)
+                .anyMatch(target -> Stream.of(Action.READ, Action.WRITE, Action.PROPOSE)
                         .anyMatch(action ->
                                 authorizer.decide(principal, action, target).allowsAnything()));
     }
@@ -93,7 +95,48 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
                 .collect(Collectors.toSet());
     }
 
-    static boolean isPerson(Principal principal) {
-        return OF_PEOPLE.contains(principal.method());
+    Decision decision(Principal principal, Stored stored, boolean approves, Instant time, String comment) {
+        return new Decision(
+                principal.subject(),
+                principal.actor().account(),
+                approves,
+                time,
+                comment,
+                groups(principal, stored),
+                isWriterOfProposal(principal, stored));
+    }
+
+    boolean isWriterOfProposal(Principal principal, Stored stored) {
+        Proposal proposal = stored.request().proposal();
+        return proposal != null
+                && mayDoAll(principal, Action.WRITE, stored)
+                && (proposal.undoes() == 0 || mayDoAll(principal, Action.ROLLBACK, stored));
+    }
+
+    /** A proposal at its commit, which counts as the approval of a person who may decide on it. */
+    ChangeRequest withApprovalOfCommitter(Principal principal, Stored stored, Instant time) {
+        ChangeRequest request = stored.request();
+        String comment = request.decisions().stream()
+                .filter(one -> one.actor().isSameAs(principal.actor()))
+                .map(Decision::comment)
+                .findFirst()
+                .orElse("");
+        return view(principal, stored).filter(View::mayDecide).isPresent()
+                ? request.with(decision(principal, stored, true, time, comment))
+                : request;
+    }
+
+    boolean mayCommit(Principal principal, Stored stored, Instant now) {
+        ChangeRequest request = stored.request();
+        if (request.reviewerCommits()) {
+            return view(principal, stored).filter(View::mayDecide).isPresent();
+        }
+        return request.proposal() == null
+                ? stored.status() == Status.APPROVED
+                        && request.draft() != null
+                        && request.author().equals(principal.subject())
+                : stored.status().isOpen()
+                        && isWriterOfProposal(principal, stored)
+                        && withApprovalOfCommitter(principal, stored, now).satisfies(request.needs());
     }
 }

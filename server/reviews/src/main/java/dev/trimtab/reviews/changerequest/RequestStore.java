@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.Kernel;
+import dev.trimtab.core.admission.Write;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.command.BlockedException;
 import dev.trimtab.core.command.IdempotencyKey;
@@ -121,7 +122,7 @@ final class RequestStore {
                 .toList();
     }
 
-    /** The requests that their authors commit, the newest first. */
+    /** The requests that take approvals, the newest first. */
     List<Stored> ofApproval() {
         return requests.rows().stream().map(this::stored).sorted(NEWEST_FIRST).toList();
     }
@@ -248,16 +249,33 @@ final class RequestStore {
         return List.copyOf(ids);
     }
 
-    /** Adds one that its author commits. */
+    /** Adds one that takes approvals. */
     void add(ChangeRequest request, Map<TargetId, TargetChange> changes) {
         List<byte[]> parts = encode(request, List.copyOf(changes.entrySet()));
-        makeRoom(request.author(), parts.stream().mapToInt(part -> part.length).sum(), false);
+        int bytes = parts.stream().mapToInt(part -> part.length).sum();
+        if (request.proposal() != null) {
+            requireRoomForProposal(parts.size(), bytes);
+        }
+        makeRoom(request.author(), bytes, false);
         List<RecordChange> records = new ArrayList<>(List.of(requests.creation(request.id(), request)));
         for (int i = 0; i < parts.size(); i++) {
             records.add(differences.creation(request.id() + (i == 0 ? "" : "/" + i), parts.get(i)));
         }
         if (!store.change(records)) {
             throw new IllegalStateException("there is a request " + request.id() + " already");
+        }
+    }
+
+    /** Proposals get half of the room, so that they cannot keep writers from asking for approvals. */
+    private void requireRoomForProposal(int records, int bytes) {
+        List<Table.Row<byte[]>> open = ofApproval().stream()
+                .filter(one -> one.status().isOpen() && one.request().proposal() != null)
+                .flatMap(one -> parts(one.request()).stream())
+                .toList();
+        if (open.size() + records > COUNT_MAX / 2
+                || open.stream().mapToLong(part -> part.value().length).sum() + bytes > BYTES_TOGETHER_MAX / 2) {
+            throw full("there are at most " + COUNT_MAX / 2 + " open proposals, with " + BYTES_TOGETHER_MAX / 2
+                    + " bytes together; some have to be committed, rejected or withdrawn first");
         }
     }
 
@@ -283,10 +301,10 @@ final class RequestStore {
     /**
      * Refuses one more request that is beyond the bounds. Those that have ended make room for it, the oldest first.
      *
-     * @param isProposal proposals have a room of their own, so that loops cannot keep people from asking
+     * @param isOfLoop loops' proposals have a room of their own, so that loops cannot keep people from asking
      */
-    void makeRoom(String author, int bytes, boolean isProposal) {
-        requireSize(bytes, isProposal ? BYTES_MAX : IN_PARTS_BYTES_MAX);
+    void makeRoom(String author, int bytes, boolean isOfLoop) {
+        requireSize(bytes, isOfLoop ? BYTES_MAX : IN_PARTS_BYTES_MAX);
         List<Stored> all = all();
         if (all.stream()
                         .filter(one ->
@@ -298,21 +316,21 @@ final class RequestStore {
         }
         for (Stored oldest : all.reversed()) {
             boolean isOld = oldest.request().created().plus(KEPT).isBefore(clock.instant());
-            if (!isOld && hasRoomFor(bytes, isProposal)) {
+            if (!isOld && hasRoomFor(bytes, isOfLoop)) {
                 break;
             }
-            if (!isProposal && !oldest.status().isOpen()) {
+            if (!isOfLoop && !oldest.status().isOpen()) {
                 remove(oldest);
             }
         }
-        if (!hasRoomFor(bytes, isProposal)) {
+        if (!hasRoomFor(bytes, isOfLoop)) {
             throw full("there are at most " + COUNT_MAX + " open change requests, with " + BYTES_TOGETHER_MAX
                     + " bytes together; some have to be committed, rejected or withdrawn first");
         }
     }
 
-    private boolean hasRoomFor(int bytes, boolean isProposal) {
-        List<StoredRecord> all = isProposal
+    private boolean hasRoomFor(int bytes, boolean isOfLoop) {
+        List<StoredRecord> all = isOfLoop
                 ? changeSets.submitted().all().stream().map(Submitted::record).toList()
                 : differences.rows().stream().map(Table.Row::record).toList();
         return all.size() < COUNT_MAX
@@ -338,6 +356,17 @@ final class RequestStore {
         parts(stored.request()).forEach(part -> changes.add(part.removal()));
         temporaryDraft(stored.request()).ifPresent(changes::add);
         return store.change(changes);
+    }
+
+    /** Marks a request as committed and removes its change set, also if the change does not come from that set. */
+    List<RecordChange> use(Stored stored, ChangeRequest approved, Write write) {
+        List<RecordChange> records = new ArrayList<>();
+        records.add(stored.replacedBy(approved.committedBy(write.command().principal(), write.time())));
+        draft(approved)
+                .filter(draft -> write.command().records().stream()
+                        .noneMatch(own -> own.key().equals(draft.key())))
+                .ifPresent(draft -> records.add(RecordChange.remove(draft)));
+        return records;
     }
 
     private Optional<RecordChange> temporaryDraft(ChangeRequest request) {

@@ -10,6 +10,7 @@ import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.Preview;
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.StoredRecord;
 import dev.trimtab.core.read.ReadService;
 import dev.trimtab.core.read.VisibleTarget;
@@ -97,6 +98,11 @@ public final class ChangeSets {
     /** The record of somebody's own change set. Its version changes with every edit. */
     public Optional<StoredRecord> stored(String owner, String id) {
         return drafts.find(owner, id, clock.instant()).map(Draft::record);
+    }
+
+    /** The id of somebody's own change set, if this changes its record. */
+    public static Optional<String> idOf(Principal owner, RecordChange change) {
+        return Drafts.id(owner.subject(), change.key());
     }
 
     public Optional<ChangeSet> find(Principal owner, String id) {

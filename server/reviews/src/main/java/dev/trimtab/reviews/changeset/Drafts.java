@@ -161,4 +161,11 @@ final class Drafts {
     private boolean change(RecordChange change) {
         return store.change(List.of(change));
     }
+
+    /** The id of an owner's change set that has this key in the store. */
+    static Optional<String> id(String owner, String key) {
+        return key.startsWith(prefix(owner))
+                ? Optional.of(key.substring(prefix(owner).length()))
+                : Optional.empty();
+    }
 }

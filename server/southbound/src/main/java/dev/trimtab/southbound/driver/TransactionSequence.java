@@ -2,6 +2,7 @@ package dev.trimtab.southbound.driver;
 
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.model.Revision;
+import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.backend.Backend;
 import dev.trimtab.southbound.backend.BackendChange;
 import dev.trimtab.southbound.plan.Backlog;
@@ -69,7 +70,11 @@ final class TransactionSequence {
                 ? change
                 : log.transaction(sent.transaction())
                         .map(made -> change.with(new BackendChange.Origin(
-                                sent.transaction(), made.principal(), made.comment(), made.time())))
+                                sent.transaction(),
+                                made.principal(),
+                                made.commentFor(
+                                        target -> target.equals(sent.target()) || target.equals(TargetId.SYSTEM)),
+                                made.time())))
                         .orElse(change);
     }
 

@@ -1,5 +1,7 @@
 package dev.trimtab.api.rest.http;
 
+import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Confirmation;
 import io.javalin.http.Context;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param patience how long to wait for the backends; empty for not at all
  * @param requestsApproval whether a change that needs a second person becomes a request for approval
+ * @param proposes whether it becomes a proposal, although its author may be allowed to commit it
  * @param undoIfRefused whether the whole transaction is undone if a backend refuses it meanwhile
  * @param confirmation null unless the change is undone if nobody confirms it in time
  * @param abandoned whether the client has left, so that nobody waits for the answer
@@ -25,12 +28,14 @@ public record WriteOptions(
         String idempotencyKey,
         boolean dryRun,
         boolean requestsApproval,
+        boolean proposes,
         Optional<Duration> patience,
         boolean undoIfRefused,
         @Nullable Confirmation confirmation,
         BooleanSupplier abandoned) {
     public static final String CONFIRM_WITHIN = "confirm-within";
-    public static final Set<String> PARAMETERS = Set.of("dry-run", "comment", "undo-if-refused", CONFIRM_WITHIN);
+    public static final Set<String> PARAMETERS =
+            Set.of("dry-run", "propose", "comment", "undo-if-refused", CONFIRM_WITHIN);
 
     /** The parameters of every change, and those of one kind of change. */
     public static Set<String> parametersAnd(String... others) {
@@ -51,6 +56,7 @@ public record WriteOptions(
                 header(ctx, "Idempotency-Key"),
                 query.truth("dry-run", false),
                 requestsApproval(ctx),
+                query.truth("propose", false),
                 undoes ? patience.or(() -> Optional.of(settings.waitDefault())) : patience,
                 undoes,
                 confirmWithin(query)
@@ -100,9 +106,22 @@ public record WriteOptions(
         return Optional.empty();
     }
 
+    /** The caller as the author of this change. */
+    public Principal author(Principal caller) {
+        return proposes ? caller.as(Source.PROPOSAL) : caller;
+    }
+
     public WriteOptions forDryRun() {
         return new WriteOptions(
-                comment, idempotencyKey, true, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
+                comment,
+                idempotencyKey,
+                true,
+                requestsApproval,
+                proposes,
+                patience,
+                undoIfRefused,
+                confirmation,
+                abandoned);
     }
 
     public WriteOptions waiting(Duration duration) {
@@ -111,6 +130,7 @@ public record WriteOptions(
                 idempotencyKey,
                 dryRun,
                 requestsApproval,
+                proposes,
                 Optional.of(duration),
                 undoIfRefused,
                 confirmation,
@@ -119,6 +139,14 @@ public record WriteOptions(
 
     public WriteOptions commented(String text) {
         return new WriteOptions(
-                text, idempotencyKey, dryRun, requestsApproval, patience, undoIfRefused, confirmation, abandoned);
+                text,
+                idempotencyKey,
+                dryRun,
+                requestsApproval,
+                proposes,
+                patience,
+                undoIfRefused,
+                confirmation,
+                abandoned);
     }
 }

@@ -89,6 +89,7 @@ public record SelectedBackendsResource(
                 "",
                 given.dryRun(),
                 given.requestsApproval(),
+                given.proposes(),
                 Optional.empty(),
                 false,
                 null,

@@ -4,6 +4,7 @@ import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Call;
+import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.reviews.ApprovalCommentDto;
 import dev.trimtab.contract.reviews.ApprovalDecisionDto;
@@ -12,6 +13,8 @@ import dev.trimtab.contract.reviews.ApprovalRuleDto;
 import dev.trimtab.contract.reviews.NewChangeRequestDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
@@ -21,6 +24,7 @@ import dev.trimtab.model.Path;
 import dev.trimtab.reviews.changerequest.ChangeRequest;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changerequest.ChangeRequests.View;
+import dev.trimtab.reviews.changerequest.Proposals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes that wait for reviewers: {@code /api/v1/change-requests}.
  *
- * @param isApprovals whether this is {@code /api/v1/approvals}, which has only those that their authors commit
+ * @param isApprovals whether this is {@code /api/v1/approvals}, which leaves out loops' proposals
  */
 public record ChangeRequestResource(
         ChangeRequests requests,
@@ -76,8 +80,9 @@ public record ChangeRequestResource(
 
     public ApprovalDto request(Call<NewChangeRequestDto> call) {
         NewChangeRequestDto body = call.largeBody();
+        Principal author = body.proposeOr(false) ? call.principal().as(Source.PROPOSAL) : call.principal();
         View view = ChangeSetResource.explaining(
-                () -> requests.filing().request(call.principal(), body.changeSet(), body.commentOr("")));
+                () -> requests.filing().request(author, body.changeSet(), body.commentOr("")));
         var location = isApprovals ? ReviewsApi.GET_APPROVAL : ReviewsApi.GET_CHANGE_REQUEST;
         call.ctx().header("Location", location.url(view.request().id()));
         return whole(call.principal(), view);
@@ -94,6 +99,10 @@ public record ChangeRequestResource(
     public void commit(Call<?> call) {
         View view = named(call);
         ChangeRequest request = view.request();
+        if (request.proposal() != null) {
+            commitProposal(call, view, request.proposal().undoes());
+            return;
+        }
         ChangeRequest.Draft draft = request.draft();
         if (request.reviewerCommits() && !view.mayDecide()) {
             throw new Failure.FailedPrecondition(
@@ -110,6 +119,24 @@ public record ChangeRequestResource(
                     .asException();
         }
         sets.commit(call, draft.id(), request.comment());
+    }
+
+    private void commitProposal(Call<?> call, View view, long undoes) {
+        ChangeRequest request = view.request();
+        Changes changes = sets.changes();
+        WriteOptions given = changes.options(call);
+        if (!changes.isKeyUsed(call.principal(), given)) {
+            ChangeRequests.requireOpen(request.id(), view.status());
+        }
+        WriteOptions options =
+                given.commented(Proposals.credited(request, ChangeSetResource.comment(call, given, request.comment())));
+        Principal committer = call.principal().committing(request.id());
+        Proposals.Change change = requests.proposals().change(committer, request);
+        CommitResult result = ChangeSetResource.explaining(() -> undoes > 0
+                ? changes.rollBack(committer, undoes, options)
+                : changes.commit(
+                        new Changes.Request(committer, change.operations(), Map.of(), options), change.lineages()));
+        changes.answerWithTransaction(call, result, options);
     }
 
     public ApprovalDto decide(Call<ApprovalCommentDto> call, boolean approves) {
@@ -129,6 +156,7 @@ public record ChangeRequestResource(
         List<String> all = new ArrayList<>(needsOthers ? warnings.of(view.request(), shown) : List.of());
         all.addAll(notices.warnings());
         return summary.withChanges(changes)
+                .withMayCommit(requests.mayCommit(principal, view.request().id()))
                 .withEditGroups(EditGroups.ofMany(changes))
                 .withWarnings(nullIfEmpty(all))
                 .withNotInEffect(TransactionJson.notInEffect(notices))
@@ -141,7 +169,10 @@ public record ChangeRequestResource(
         if (time == null) {
             return Optional.empty();
         }
-        var filter = new HistoryFilter(Optional.empty(), Path.ROOT, request.author(), time, time.plusNanos(1));
+        String committer = request.proposal() == null
+                ? request.author()
+                : request.proposal().committer();
+        var filter = new HistoryFilter(Optional.empty(), Path.ROOT, committer, time, time.plusNanos(1));
         return history.page(principal, filter, Long.MAX_VALUE, 1).entries().stream()
                 .map(entry -> entry.transaction().index())
                 .findFirst();
@@ -164,7 +195,8 @@ public record ChangeRequestResource(
                         each(
                                 request.decisions(),
                                 one -> new ApprovalDecisionDto(one.by(), one.approves(), one.time(), one.comment())))
-                .withCommitter(request.reviewerCommits() ? "reviewer" : "author")
+                .withCommitter(
+                        request.reviewerCommits() ? "reviewer" : request.proposal() == null ? "author" : "writer")
                 .withCall(request.callsAction())
                 .withChangeSet(request.draft() == null ? null : request.draft().id());
     }

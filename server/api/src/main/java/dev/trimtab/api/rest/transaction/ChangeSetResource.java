@@ -126,13 +126,9 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
     public void commit(Call<?> call, String id, String usualComment) {
         Principal principal = call.principal();
         WriteOptions options = changes.options(call);
-        String comment = Body.read(call.ctx().bodyAsBytes(), ReviewsApi.COMMIT_CHANGE_SET)
-                .commentOr("");
+
         var commit = new ChangeSets.Commit(
-                Stream.of(comment, options.comment())
-                        .filter(one -> !one.isEmpty())
-                        .findFirst()
-                        .orElse(usualComment),
+                comment(call, options, usualComment),
                 options.idempotencyKey(),
                 options.dryRun(),
                 call.query().truth("force", false),
@@ -140,9 +136,22 @@ public record ChangeSetResource(ChangeSets sets, ChangeRequests changeRequests, 
                 options.confirmation());
         CommitResult result = explaining(() -> Changes.orRequest(
                 options,
-                () -> sets.commit(principal, id, commit, made -> changes.undoneIfRefused(principal, made, options)),
+                () -> sets.commit(
+                        options.author(principal),
+                        id,
+                        commit,
+                        made -> changes.undoneIfRefused(principal, made, options)),
                 () -> changeRequests.filing().request(principal, id, commit.comment())));
         changes.answerWithTransaction(call, result, options);
+    }
+
+    static String comment(Call<?> call, WriteOptions options, String usual) {
+        String inBody = Body.read(call.ctx().bodyAsBytes(), ReviewsApi.COMMIT_CHANGE_SET)
+                .commentOr("");
+        return Stream.of(inBody, options.comment())
+                .filter(one -> !one.isEmpty())
+                .findFirst()
+                .orElse(usual);
     }
 
     /** Answers conflicts and mistakes with all of their places. */

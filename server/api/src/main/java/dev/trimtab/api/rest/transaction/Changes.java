@@ -92,7 +92,7 @@ public final class Changes {
 
         Command command() {
             return new Command(
-                            principal,
+                            options.author(principal),
                             operations,
                             options.comment(),
                             options.idempotencyKey(),
@@ -125,7 +125,9 @@ public final class Changes {
         try {
             return commit.get();
         } catch (FailureException e) {
-            if (options.requestsApproval() && e.failure() instanceof Failure.ApprovalRequired) {
+            if (options.requestsApproval()
+                    && e.failure() instanceof Failure.ApprovalRequired required
+                    && required.request().isEmpty()) {
                 throw Referral.waiting(request.get().request()).asException();
             }
             throw e;
@@ -181,8 +183,8 @@ public final class Changes {
 
     /** Undoes a transaction, as {@link #commit} does. */
     CommitResult rollBack(Principal principal, long index, WriteOptions options) {
-        var request =
-                new RollbackCommand(principal, index, options.comment(), options.idempotencyKey(), options.dryRun());
+        var request = new RollbackCommand(
+                options.author(principal), index, options.comment(), options.idempotencyKey(), options.dryRun());
         CommitResult result = orRequest(
                 options,
                 () -> transactions.rollbacks().rollBack(request, options.confirmation(), options.abandoned()),

@@ -124,7 +124,10 @@ public final class History {
             }
             looked++;
             if (filter.fitsAuthorAndComment(transaction)) {
-                Optional<Entry> entry = visible(principal, transaction).filter(one -> concerns(one, filter, below));
+                Optional<Entry> entry = visible(principal, transaction)
+                        .filter(one ->
+                                filter.fitsAuthorAndComment(one.transaction())) // a hidden comment matches nothing
+                        .filter(one -> concerns(one, filter, below));
                 if (entry.isPresent()) {
                     Transaction shown = kept.apply(entry.get().transaction());
                     entries.add(new Entry(shown, entry.get().results()));
@@ -300,7 +303,7 @@ public final class History {
                 transaction.index(),
                 transaction.time(),
                 transaction.principal(),
-                transaction.comment(),
+                transaction.commentFor(principal, authorizer, earlier),
                 IdempotencyKey.NONE,
                 targets));
     }

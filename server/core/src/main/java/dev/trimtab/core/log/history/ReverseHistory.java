@@ -8,6 +8,8 @@ import dev.trimtab.model.TargetId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The committed transactions from the newest down, read from the log a few at a time; nothing of them is hidden. */
@@ -81,5 +83,16 @@ public final class ReverseHistory extends AbstractIterator<Transaction> {
         }
         ofAllAtOnce = bytes > READ_BYTES_MAX / 4 ? downwards.size() : Math.min(4 * ofAllAtOnce, READ_AT_ONCE);
         return List.copyOf(downwards);
+    }
+
+    /** The transaction that has led to a revision of a target; empty if it is no longer kept. */
+    public static Optional<Transaction> find(ConfigStore store, TargetId target, long revision) {
+        for (var log = of(store, target, Long.MAX_VALUE); revision > 0 && log.hasNext(); ) {
+            Transaction next = log.next();
+            if (Objects.requireNonNull(next.targets().get(target)).revision().value() == revision) {
+                return Optional.of(next);
+            }
+        }
+        return Optional.empty();
     }
 }

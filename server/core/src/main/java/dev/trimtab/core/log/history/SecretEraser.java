@@ -80,6 +80,7 @@ public final class SecretEraser implements Eraser {
                 transaction.index(),
                 transaction.time(),
                 transaction.principal(),
+                transaction.account(),
                 transaction.comment(),
                 transaction.idempotencyKey(),
                 Map.copyOf(targets));

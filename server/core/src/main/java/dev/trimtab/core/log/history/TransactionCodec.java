@@ -53,6 +53,9 @@ public final class TransactionCodec {
             out.writeNumberField("v", VERSION);
             out.writeStringField("time", transaction.time().toString());
             out.writeStringField("principal", transaction.principal());
+            if (transaction.account() != null) {
+                out.writeStringField("account", transaction.account());
+            }
             out.writeStringField("comment", transaction.comment());
             out.writeStringField("key", transaction.idempotencyKey().text());
             out.writeStringField("digest", transaction.idempotencyKey().digest());
@@ -183,6 +186,7 @@ public final class TransactionCodec {
         Transaction transaction() throws IOException {
             Instant time = Instant.EPOCH;
             String principal = "";
+            String account = null;
             String comment = "";
             String key = "";
             String digest = "";
@@ -195,6 +199,7 @@ public final class TransactionCodec {
                     case "v" -> checkVersion(in.getIntValue());
                     case "time" -> time = Instant.parse(in.getText());
                     case "principal" -> principal = in.getText();
+                    case "account" -> account = in.getText();
                     case "comment" -> comment = in.getText();
                     case "key" -> key = in.getText();
                     case "digest" -> digest = in.getText();
@@ -203,7 +208,7 @@ public final class TransactionCodec {
                 }
             }
             return new Transaction(
-                    committed.index(), time, principal, comment, new IdempotencyKey(key, digest), targets);
+                    committed.index(), time, principal, account, comment, new IdempotencyKey(key, digest), targets);
         }
 
         private void checkVersion(int version) {

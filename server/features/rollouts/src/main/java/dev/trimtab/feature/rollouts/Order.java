@@ -10,6 +10,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.ProviderAccount;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.TargetView;
@@ -60,13 +61,17 @@ record Order(
         @Nullable Template template,
         @Nullable String condition) {
     /** Who has asked for it, with the groups that they had then. */
-    record Author(String subject, Set<String> groups, String method) {
+    record Author(
+            String subject,
+            Set<String> groups,
+            String method,
+            @Nullable ProviderAccount account) {
         static Author of(Principal principal) {
-            return new Author(principal.subject(), principal.groups(), principal.method());
+            return new Author(principal.subject(), principal.groups(), principal.method(), principal.providerAccount());
         }
 
         Principal principal() {
-            return new Principal(subject, groups, method).as(Source.WORKFLOW);
+            return new Principal(subject, groups, method).with(account).as(Source.WORKFLOW);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.trimtab.access.ownership.Ownership;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.ReadService;
@@ -185,7 +186,7 @@ public final class Rollouts {
                 .forEach(cluster -> change.pin(cluster, request.version(), request.downgrade()));
         List<Operation> operations = Configurations.operations(change.effect(""));
         if (!operations.isEmpty()) {
-            transactions.commit(new Command(principal, operations).asDryRun());
+            transactions.commit(new Command(principal.as(Source.WORKFLOW), operations).asDryRun());
         }
     }
 

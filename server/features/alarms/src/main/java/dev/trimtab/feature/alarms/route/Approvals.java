@@ -25,7 +25,7 @@ final class Approvals {
 
     private static Situation.Approval of(ChangeRequest request) {
         String text = request.author()
-                + (request.reviewerCommits()
+                + (request.reviewerCommits() || request.proposal() != null
                         ? " proposes a change of "
                         : " asks for approval of a " + request.noun() + " of ")
                 + String.join(", ", request.targets())

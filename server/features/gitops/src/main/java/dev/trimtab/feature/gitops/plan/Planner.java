@@ -140,7 +140,7 @@ public record Planner(
             return;
         }
         Authority authority = authorities.of(live.target());
-        PolicyDecision writer = visible.authorizer().decide(principal, Action.WRITE, live.target());
+        PolicyDecision writer = visible.authorizer().effective(principal, Action.PROPOSE, live.target());
         AllocatedLeaves allocated = authorities.allocated(live.target());
         var merge = new Merge(place -> {
             if (place.theirs() == null && (allocated.has(place.path()) || live.isRenderedOnly(place.path()))) {

@@ -207,8 +207,12 @@ final class Writer {
                         }));
     }
 
-    private static String message(Transaction transaction) {
-        String comment = transaction.comment().strip();
+    private String comment(Transaction transaction) {
+        return transaction.commentFor(target -> target.equals(TargetId.SYSTEM) || services.isIn(repository, target));
+    }
+
+    private String message(Transaction transaction) {
+        String comment = comment(transaction).strip();
         return (comment.isEmpty() ? "Transaction " + transaction.index() : comment) + "\n\nTrimtab-Transaction: "
                 + transaction.index() + "\n";
     }
@@ -216,7 +220,7 @@ final class Writer {
     private Remote.Note batch(List<Transaction> first, long count, Set<String> authors, long last) {
         var message = new StringBuilder(count + " transactions\n\n");
         first.forEach(one -> message.append((one.index() + " " + one.principal() + ": "
-                                + one.comment().lines().findFirst().orElse(""))
+                                + comment(one).lines().findFirst().orElse(""))
                         .strip())
                 .append('\n'));
         message.append("and ").append(count - first.size()).append(" more\n\n");

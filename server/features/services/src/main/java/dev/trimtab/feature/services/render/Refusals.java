@@ -156,7 +156,9 @@ record Refusals(Command command, Authorizer authorizer) {
         Path path = claim.node().path();
         if (!command.is(Trait.AUTOMATIC)
                 && command.mustPass(Check.RIGHTS)
-                && !authorizer.decide(command.principal(), Action.WRITE, target).allows(path)) {
+                && !authorizer
+                        .effective(command.principal(), command.right(), target)
+                        .allows(path)) {
             throw new Failure.Denied(command.principal().subject() + " cannot adopt or detach the values of "
                             + (mayRead(claim.by().instance()) ? name(claim.by().instance()) : "this instance")
                             + ": that needs the right to change "

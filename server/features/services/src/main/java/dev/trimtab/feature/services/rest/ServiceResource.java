@@ -84,7 +84,7 @@ public record ServiceResource(Kernel kernel, CatalogReader catalogs, StatusTrack
                     offer.home().id().value(),
                     offer.home().enterprise(),
                     instances,
-                    visible.allows(Action.WRITE, offer)));
+                    visible.allows(Action.WRITE, offer) || visible.allows(Action.PROPOSE, offer)));
         });
         return new ServiceDto(
                 definition.name(),
