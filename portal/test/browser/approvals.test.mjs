@@ -72,3 +72,33 @@ it('is requested by one person, approved by another, and committed by the first'
   await page.getByRole('heading', { name: 'Approvals' }).waitFor();
   assert.equal(await portal.request('GET', QCI), 5);
 });
+
+it('is proposed by somebody who may only propose, and committed by a writer', async () => {
+  const role = '/system/v1.0.x/system/system/roles/role/proposer';
+  await portal.request('PUT', role, { permission: [{ name: 'all', action: ['propose'], target: ['guarded'], allow: ['/'] }] });
+  await portal.request('POST', '/api/v1/users', { name: 'novice', password: 'a long password', groups: ['reader', 'proposer'] });
+  const headers = { Authorization: `Basic ${Buffer.from('novice:a long password').toString('base64')}` };
+  const context = await portal.newContext({ viewport: { width: 1440, height: 860 } });
+  const post = (path, data) => context.request.post(`${portal.url}/api/v1/${path}`, { headers, data, failOnStatusCode: true });
+  const { id } = await (await post('change-sets')).json();
+  const operations = [{ operation: 'update', target: 'guarded', path: '/site[site-id=new]/description', value: 'A new site' }];
+  await post(`change-sets/${id}/operations`, { operations });
+  await post('login?cookie=true');
+
+  const author = await portal.show('changes', context);
+  await author.getByText('You may propose this').waitFor();
+  await portal.picture(author, 'proposing');
+  await author.getByRole('button', { name: 'Propose' }).click();
+  await author.getByText('Proposed by novice').waitFor();
+  assert.equal(await author.getByRole('button', { name: 'Commit' }).count(), 0);
+
+  const page = await portal.signedIn(new URL(author.url()).pathname.slice(1));
+  await page.getByLabel('Your comment').fill('well done');
+  await portal.picture(page, 'proposal');
+  await page.getByRole('button', { name: 'Commit' }).click();
+  await page.waitForURL(/history\/\d+/);
+  await author.getByText('well done').waitFor();
+  assert.equal(await portal.request('GET', '/aether/v2.1.x/guarded/site/new/description'), 'A new site');
+  await author.close();
+  for (const path of ['/api/v1/users/novice', role]) await portal.request('DELETE', path);
+});

@@ -36,7 +36,7 @@ class ConditionsAndRightsTest {
     private final TestServer server = new TestServer(TestModels.all(), Plugins.NONE, ConditionsAndRightsTest::decide);
 
     private static PolicyDecision decide(Principal principal, Action action, TargetId target) {
-        return principal.equals(CLERK) && action == Action.WRITE
+        return principal.equals(CLERK) && (action == Action.WRITE || action == Action.PROPOSE)
                 ? new PolicyDecision(List.of(
                         new PathRule(Effect.ALLOW, Path.parse("/item/price")),
                         new PathRule(Effect.ALLOW, Path.parse("/order")),

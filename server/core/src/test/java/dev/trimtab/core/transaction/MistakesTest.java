@@ -37,7 +37,7 @@ final class MistakesTest {
         server = new TestServer(
                 models,
                 Plugins.NONE,
-                (_, action, target) -> target.equals(LOCKED) && action == Action.WRITE
+                (_, action, target) -> target.equals(LOCKED) && (action == Action.WRITE || action == Action.PROPOSE)
                         ? PolicyDecision.NOTHING
                         : PolicyDecision.EVERYTHING);
         for (String target : List.of("one", "two", "locked")) {

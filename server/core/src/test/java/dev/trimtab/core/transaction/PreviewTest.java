@@ -41,7 +41,7 @@ final class PreviewTest {
         server = new TestServer(
                 models,
                 Plugins.NONE,
-                (_, action, target) -> target.equals(LOCKED) && action == Action.WRITE
+                (_, action, target) -> target.equals(LOCKED) && (action == Action.WRITE || action == Action.PROPOSE)
                         ? PolicyDecision.NOTHING
                         : PolicyDecision.EVERYTHING);
         server.commit(target("one"), target("locked"));

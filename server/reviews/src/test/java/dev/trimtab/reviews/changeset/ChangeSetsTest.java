@@ -79,7 +79,7 @@ final class ChangeSetsTest {
     }
 
     private PolicyDecision access(Principal principal, Action action, TargetId target) {
-        if (principal.equals(ANN) && action == Action.WRITE) {
+        if (principal.equals(ANN) && (action == Action.WRITE || action == Action.PROPOSE)) {
             Runnable once = meanwhile;
             meanwhile = () -> {};
             once.run();
@@ -87,7 +87,7 @@ final class ChangeSetsTest {
         if (!principal.equals(BOB)) {
             return PolicyDecision.EVERYTHING;
         }
-        if (!target.equals(HOUSE) || !(action == Action.WRITE ? bobMayWrite : bobMayRead)) {
+        if (!target.equals(HOUSE) || !((action == Action.WRITE || action == Action.PROPOSE) ? bobMayWrite : bobMayRead)) {
             return PolicyDecision.NOTHING;
         }
         return new PolicyDecision(List.of(

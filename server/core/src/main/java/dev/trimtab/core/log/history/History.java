@@ -303,6 +303,7 @@ public final class History {
                 transaction.index(),
                 transaction.time(),
                 transaction.principal(),
+                transaction.account(),
                 transaction.commentFor(principal, authorizer, earlier),
                 IdempotencyKey.NONE,
                 targets));

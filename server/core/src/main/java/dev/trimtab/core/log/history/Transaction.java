@@ -43,7 +43,7 @@ public record Transaction(
         targets = Collections.unmodifiableMap(new TreeMap<>(targets));
     }
 
-    /** One whose author has no account at an identity provider, or whose reader need not know it. */
+    /** One whose author has no account at an identity provider. */
     public Transaction(
             long index,
             Instant time,
