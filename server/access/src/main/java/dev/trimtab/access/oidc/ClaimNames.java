@@ -3,6 +3,7 @@ package dev.trimtab.access.oidc;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.BadJWTException;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.ProviderAccount;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -17,14 +18,26 @@ import java.util.stream.Collectors;
 record ClaimNames(String name, String groups) {
     private static final int NAME_MAX = 200;
 
-    Principal principal(JWTClaimsSet claims) throws BadJWTException {
+    Principal principal(JWTClaimsSet claims, boolean isPerson) throws BadJWTException {
         Object subject = claims.getClaim(name) == null ? claims.getSubject() : claims.getClaim(name);
-        return new Principal(checked(name, subject), groups(claims), "oidc");
+        return new Principal(checked(name, subject), groups(claims), "oidc")
+                .with(new ProviderAccount(claims.getIssuer(), account(claims), isPerson));
+    }
+
+    /** The {@code sub} of the user's ID tokens. Okta's access tokens have that in {@code uid}, and the login in {@code sub}. */
+    static String account(JWTClaimsSet claims) {
+        boolean isOfOkta = claims.getClaim("cid") != null && claims.getClaim("scp") != null;
+        return isOfOkta && claims.getClaim("uid") instanceof String user ? user : claims.getSubject();
+    }
+
+    /** The items of a claim that is a list, a single value or missing. */
+    static Collection<?> values(JWTClaimsSet claims, String claim) {
+        Object value = claims.getClaim(claim);
+        return value instanceof Collection<?> list ? list : value == null ? List.of() : List.of(value);
     }
 
     private Set<String> groups(JWTClaimsSet claims) throws BadJWTException {
-        Object value = claims.getClaim(groups);
-        Collection<?> all = value instanceof Collection<?> list ? list : value == null ? List.of() : List.of(value);
+        Collection<?> all = values(claims, groups);
         for (Object group : all) {
             checked(groups, group);
         }

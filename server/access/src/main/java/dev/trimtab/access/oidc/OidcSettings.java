@@ -18,6 +18,7 @@ import javax.net.ssl.SSLContext;
  * @param tls trusts the authorities that may have signed the provider's certificate; {@code oidc-authorities}, default
  *     those that Java trusts
  * @param scopes what the server asks for when somebody signs in; {@code oidc-scopes}, default {@code openid profile}
+ * @param personClaim marks the access tokens of people; {@code oidc-person-claim}, without it all are those of programs
  */
 public record OidcSettings(
         URI issuer,
@@ -27,7 +28,8 @@ public record OidcSettings(
         String groupsClaim,
         String nameClaim,
         Optional<SSLContext> tls,
-        List<String> scopes) {
+        List<String> scopes,
+        Optional<PersonClaim> personClaim) {
     public OidcSettings {
         scopes = List.copyOf(scopes);
     }

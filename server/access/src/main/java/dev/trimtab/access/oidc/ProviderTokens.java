@@ -56,6 +56,7 @@ final class ProviderTokens implements CredentialVerifier {
     private final ClaimNames names;
     private final VerifiedTokens<Identity> verified = new VerifiedTokens<>();
     private final String client;
+    private final Optional<PersonClaim> personClaim;
     private final DefaultJWTProcessor<SecurityContext> accessTokens;
     private final DefaultJWTProcessor<SecurityContext> idTokens;
 
@@ -63,6 +64,7 @@ final class ProviderTokens implements CredentialVerifier {
         this.clock = clock;
         this.names = new ClaimNames(settings.nameClaim(), settings.groupsClaim());
         this.client = settings.client();
+        this.personClaim = settings.personClaim();
         this.idTokens = processor(settings, settings.client(), provider, clock);
         this.accessTokens = processor(settings, settings.audience(), provider, clock);
         accessTokens.setJWSTypeVerifier(new DefaultJOSEObjectTypeVerifier<>(
@@ -125,10 +127,10 @@ final class ProviderTokens implements CredentialVerifier {
         }
     }
 
-    /** The principal of these claims. */
+    /** The principal of a session. Only an interactive sign-in begins one, so it is a person. */
     Principal principal(Map<String, Object> claims) throws ProviderClient.RefusedException {
         try {
-            return names.principal(JWTClaimsSet.parse(claims));
+            return names.principal(JWTClaimsSet.parse(claims), true);
         } catch (ParseException | BadJOSEException e) {
             throw new ProviderClient.RefusedException(e);
         }
@@ -162,7 +164,8 @@ final class ProviderTokens implements CredentialVerifier {
                         + " or the token of a service account");
             }
             Instant expires = claims.getExpirationTime().toInstant().plus(SKEW);
-            return new Identity(names.principal(claims), Optional.of(expires));
+            boolean isPerson = personClaim.filter(claim -> claim.marks(claims)).isPresent();
+            return new Identity(names.principal(claims, isPerson), Optional.of(expires));
         } catch (KeySourceException _) {
             throw new Failure.Unavailable("the identity provider", UNAVAILABLE).asException();
         } catch (ParseException | JOSEException _) {

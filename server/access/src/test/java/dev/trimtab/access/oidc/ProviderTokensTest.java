@@ -9,6 +9,7 @@ import dev.trimtab.access.identity.CredentialVerifier;
 import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identity;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.ProviderAccount;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
@@ -51,7 +52,8 @@ class ProviderTokensTest {
                 "groups",
                 "preferred_username",
                 Optional.empty(),
-                List.of("openid", "groups", "offline_access"));
+                List.of("openid", "groups", "offline_access"),
+                Optional.of(PersonClaim.parse("idtyp=user")));
         return OpenIdConnect.connect(settings, now::get).on(store);
     }
 
@@ -70,6 +72,11 @@ class ProviderTokensTest {
         return thrown.failure();
     }
 
+    private Principal olga(boolean isPerson) {
+        return new Principal("olga", Set.of("operator"), "oidc")
+                .with(new ProviderAccount(provider.issuer(), "4711", isPerson));
+    }
+
     private void advance(Duration time) {
         now.updateAndGet(instant -> instant.plus(time));
     }
@@ -78,7 +85,7 @@ class ProviderTokensTest {
     void tokenStandsForItsUserWithTheGroupsUntilItExpires() {
         Identity olga = identity(provider.token());
 
-        assertThat(olga.principal()).isEqualTo(new Principal("olga", Set.of("operator"), "oidc"));
+        assertThat(olga.principal()).isEqualTo(olga(false));
         advance(Duration.ofMinutes(5));
         assertThat(identity(provider.token())).as("within the skew of clocks").isEqualTo(olga);
         advance(Duration.ofSeconds(30));
@@ -226,7 +233,7 @@ class ProviderTokensTest {
 
         OpenIdConnect next = connect(provider.issuer());
         assertThat(next.verifiers().getFirst().verify(session).orElseThrow().principal())
-                .isEqualTo(new Principal("olga", Set.of("operator"), "oidc"));
+                .isEqualTo(olga(true));
         assertThat(store.records("provider-sessions/"))
                 .singleElement()
                 .satisfies(record -> assertThat(record.key()).doesNotContain(text));
@@ -253,7 +260,7 @@ class ProviderTokensTest {
     void sessionIsOfWhomTheIdTokenNamesAlsoIfTheAccessTokenIsOpaque() {
         provider.issue("opaque", provider.idToken(claims -> claims));
         Supplier<Principal> session = signIn();
-        assertThat(session.get()).isEqualTo(new Principal("olga", Set.of("operator"), "oidc"));
+        assertThat(session.get()).isEqualTo(olga(true));
 
         provider.issue("opaque", provider.idToken(claims -> forADay(claims).claim("groups", "reader")));
         advance(Duration.ofMinutes(6));
@@ -327,5 +334,28 @@ class ProviderTokensTest {
                         .provider()
                         .toString())
                 .containsPattern("scope=openid(\\+|%20)groups");
+    }
+
+    @Test
+    void accessTokenIsOfAPersonOnlyWithTheMarkThatTheSettingNames() {
+        String person = provider.token(claims -> claims.claim("idtyp", "user"));
+        String program = provider.token(claims -> claims.claim("idtyp", "app"));
+
+        assertThat(identity(person).principal()).isEqualTo(olga(true));
+        assertThat(identity(program).principal()).isEqualTo(olga(false));
+        assertThat(List.of("", "=user", "idtyp=", "idtyp!=app", "uid, scp", "sub"))
+                .allSatisfy(wrong -> assertThatThrownBy(() -> PersonClaim.parse(wrong))
+                        .isInstanceOf(IllegalArgumentException.class));
+        assertThat(List.of(false, "", List.of()))
+                .noneMatch(value -> PersonClaim.parse("human")
+                        .marks(new JWTClaimsSet.Builder().claim("human", value).build()));
+    }
+
+    @Test
+    void tokenWithoutANameHasTheAccountOfTheSession() {
+        String nameless = provider.token(claims -> claims.claim("preferred_username", null));
+
+        assertThat(identity(nameless).principal().providerAccount())
+                .isEqualTo(olga(false).providerAccount());
     }
 }

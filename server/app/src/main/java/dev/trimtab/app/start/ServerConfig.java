@@ -5,6 +5,7 @@ import static dev.trimtab.connections.Tls.trusting;
 import dev.trimtab.access.audit.AuditSettings;
 import dev.trimtab.access.identity.ClientCertificates;
 import dev.trimtab.access.oidc.OidcSettings;
+import dev.trimtab.access.oidc.PersonClaim;
 import dev.trimtab.access.policy.OpaSettings;
 import dev.trimtab.api.gnmi.GnmiSettings;
 import dev.trimtab.api.rest.http.HttpSettings;
@@ -487,11 +488,21 @@ public record ServerConfig(
                     text("oidc-groups-claim", "groups"),
                     text("oidc-name-claim", "preferred_username"),
                     file("oidc-authorities").map(file -> trusting(file).context()),
-                    scopes("oidc-scopes"));
+                    scopes("oidc-scopes"),
+                    personClaim("oidc-person-claim"));
             if (issuer == null && values.keySet().stream().anyMatch(key -> key.startsWith("oidc-"))) {
                 throw new StartException("setting oidc-issuer is missing, and the other settings of oidc need it");
             }
             return Optional.of(oidc).filter(_ -> issuer != null);
+        }
+
+        private Optional<PersonClaim> personClaim(String key) {
+            @Nullable String text = optional(key);
+            try {
+                return Optional.ofNullable(text).map(PersonClaim::parse);
+            } catch (IllegalArgumentException e) {
+                throw new StartException("setting " + key + " is '" + text + "'; " + e.getMessage(), e);
+            }
         }
 
         /** Scopes of OAuth with spaces or commas between them. */
