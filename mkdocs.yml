@@ -43,6 +43,7 @@ nav:
           - how-to/manage-people.md
           - how-to/define-roles.md
           - how-to/sign-in-with-keycloak.md
+          - how-to/sign-in-with-other-providers.md
           - how-to/audit.md
           - how-to/share-prometheus.md
       - Make changes:

@@ -4,7 +4,7 @@ import { Problem } from '../../api/problem';
 import { Session } from '../../api/session';
 
 const FAILED: Record<string, string> = {
-  refused: 'You were not signed in. Try again.',
+  refused: 'You were not signed in. Try again, or ask an administrator: the audit log has the reason.',
   unavailable: 'The sign-in of your organisation does not answer. Try again later.',
 };
 

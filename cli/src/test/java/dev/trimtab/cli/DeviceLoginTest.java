@@ -20,10 +20,11 @@ class DeviceLoginTest {
         String poll = "POST /api/v1/oidc/token";
         try (var server = new ScriptedServer()
                         .answer("GET /api/v1/login", 200, "{\"provider\": true}")
-                        .answer("POST /api/v1/oidc/device", 200, "{\"request\": \"r\", \"interval\": 2}");
+                        .answer("POST /api/v1/oidc/device", 200, "{\"request\": \"r\", \"interval\": 2, \"code\": \"C\", \"address\": \"a\", \"complete-address\": \"a\"}");
                 var api = new ApiClient(URI.create(server.url()), "", TlsFiles.NONE)) {
             List<Duration> pauses = new ArrayList<>();
-            var login = new DeviceLogin(api, new PrintWriter(new StringWriter()), pause -> {
+            var screen = new StringWriter();
+            var login = new DeviceLogin(api, new PrintWriter(screen), pause -> {
                 pauses.add(pause);
                 switch (pauses.size()) {
                     case 1, 3 -> server.answerFirst(poll, 202, "{\"slow-down\": true}");
@@ -33,6 +34,7 @@ class DeviceLoginTest {
             });
 
             assertThat(login.logIn().orElseThrow().name()).isEqualTo("olga");
+            assertThat(screen.toString()).contains("enter the code C");
             assertThat(pauses).extracting(Duration::toSeconds).containsExactly(2L, 7L, 7L, 12L);
         }
     }

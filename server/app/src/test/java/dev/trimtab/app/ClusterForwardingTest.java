@@ -3,6 +3,7 @@ package dev.trimtab.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.access.oidc.TestProvider;
 import dev.trimtab.cluster.NodeCommand;
 import dev.trimtab.connections.CertifiedKey;
 import dev.trimtab.proto.gnmi.CapabilityRequest;
@@ -15,6 +16,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.MetadataUtils;
@@ -24,8 +26,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -262,6 +266,26 @@ class ClusterForwardingTest {
             return e.getStatus().getCode();
         } finally {
             channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void providersTokenAndSessionWithTwoHundredGroupsPassAFollowerOfEachLeader() throws Exception {
+        try (var provider = new TestProvider(Instant.now().plusSeconds(3600));
+                var cluster = new TestCluster(folder).create(2, Map.of("oidc-issuer", provider.issuer()))) {
+            String token = provider.token(claims -> TestProvider.manyGroups(claims).claim("more", "x".repeat(14_000)));
+            provider.issue("opaque", provider.idToken(TestProvider::manyGroups));
+            cluster.lead(1);
+            String session = cluster.rest(2, "POST", "/api/v1/oidc/token", "{'request': 'long'}").body().path("token").asText();
+
+            for (int follower : List.of(2, 1)) {
+                cluster.lead(3 - follower);
+                for (String bearer : List.of(token, session)) {
+                    var request = cluster.request(follower, "/api/v1/targets/system").setHeader("Authorization", "Bearer " + bearer);
+                    assertThat(cluster.http().send(request.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+                    assertThat(GnmiProbe.get(cluster.server(follower).gnmiPort(), bearer)).isEqualTo(Code.OK);
+                }
+            }
         }
     }
 }

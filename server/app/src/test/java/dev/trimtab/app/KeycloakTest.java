@@ -6,7 +6,11 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.access.identity.Credentials;
+import dev.trimtab.access.oidc.OpenIdConnect;
 import dev.trimtab.app.RunningServer.Answer;
+import dev.trimtab.app.start.ServerConfig;
+import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.testing.Needs;
 import io.grpc.Status.Code;
 import java.io.IOException;
@@ -25,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -216,17 +221,48 @@ class KeycloakTest {
         }
     }
 
+    @Test
+    void clientCredentialsAreOfAProgramAndTheirIdTokenOpensNothing() throws Exception {
+        addClient("pipeline", true);
+        addClient("wiki", false);
+        JsonNode own = tokens("trimtab", "pipeline", "grant_type=client_credentials");
+        JsonNode other = tokens("trimtab", "wiki", "grant_type=client_credentials");
+        String token = own.required("access_token").asText();
+
+        assertThat(server.sendWith("Bearer " + token, "GET", "/api/v1/me", "").body().path("name").asText()).isEqualTo("service-account-pipeline");
+        assertThat(GnmiProbe.get(server.gnmiPort(), token)).isEqualTo(Code.NOT_FOUND);
+        assertThat(rest(own.required("id_token").asText())).isEqualTo(401);
+        assertThat(rest(other.required("access_token").asText())).isEqualTo(401);
+        assertThat(isPerson(token)).isFalse();
+        assertThat(isPerson(accessToken("trimtab", "pipeline", "olga", "aglo"))).as("a script with a password").isFalse();
+        try (var browser = new Browser()) {
+            String back = form(Map.of("redirect_uri", here + "/api/v1/live"));
+            var page = browser.open(provider + "/realms/trimtab/protocol/openid-connect/auth?response_type=code&scope=openid&client_id=pipeline&" + back);
+            String code = browser.signIn(page, "olga", "aglo").uri().getRawQuery().replaceFirst(".*(code=[^&]+).*", "$1");
+            JsonNode olga = tokens("trimtab", "pipeline", "grant_type=authorization_code&" + code + "&" + back);
+            assertThat(isPerson(olga.required("access_token").asText())).isTrue();
+        }
+    }
+
+    /** With the manual's {@code oidc-person-claim}. */
+    private static boolean isPerson(String token) {
+        var config = ServerConfig.parse(Map.of("oidc-issuer", provider + "/realms/trimtab", "oidc-person-claim", "auth_time"));
+        return OpenIdConnect.connect(config.oidc().orElseThrow(), InstantSource.system()).on(ConfigStore.inMemory())
+                .verifiers().getLast().verify(new Credentials.Bearer(token)).orElseThrow().principal().isPerson();
+    }
+
     private static int rest(String token) {
         return server.sendWith("Bearer " + token, "GET", "/api/v1/targets/system", "")
                 .status();
     }
 
-    /** A client with which a test gets tokens for a password; with the claims of Trimtab's own if they are for Trimtab. */
+    /** A client with which a test gets tokens; with the claims of Trimtab's own if they are for Trimtab. */
     private static void addClient(String name, boolean isForTrimtab) throws Exception {
         ObjectNode client = JSON.createObjectNode()
                 .put("clientId", name)
-                .put("publicClient", true)
+                .put("secret", "secret").put("serviceAccountsEnabled", true)
                 .put("directAccessGrantsEnabled", true);
+        client.putArray("redirectUris").add(here + "/api/v1/live");
         if (isForTrimtab) {
             JsonNode realm = JSON.readTree(
                     ROOT.resolve("deploy/keycloak/trimtab-realm.json").toFile());
@@ -243,22 +279,17 @@ class KeycloakTest {
     }
 
     private static String accessToken(String realm, String client, String name, String password) throws Exception {
+        String grant = form(Map.of("grant_type", "password", "username", name, "password", password));
+        return tokens(realm, client, grant).required("access_token").asText();
+    }
+
+    private static JsonNode tokens(String realm, String client, String grant) throws Exception {
         URI address = URI.create(provider + "/realms/" + realm + "/protocol/openid-connect/token");
-        String form = form(Map.of(
-                "grant_type",
-                "password",
-                "client_id",
-                client,
-                "username",
-                name,
-                "password",
-                password,
-                "scope",
-                "openid"));
+        String form = grant + "&scope=openid&client_secret=secret&client_id=" + client;
         try (HttpClient http = HttpClient.newHttpClient()) {
             String answer =
                     http.send(post(address, form), BodyHandlers.ofString()).body();
-            return JSON.readTree(answer).path("access_token").asText();
+            return JSON.readTree(answer);
         }
     }
 }

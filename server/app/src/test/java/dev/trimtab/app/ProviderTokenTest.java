@@ -1,15 +1,20 @@
 package dev.trimtab.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Splitter;
+import com.nimbusds.jwt.JWTClaimsSet;
 import dev.trimtab.access.oidc.TestProvider;
 import dev.trimtab.app.RunningServer.Answer;
 import io.grpc.Status.Code;
+import java.net.URI;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -149,5 +154,74 @@ class ProviderTokenTest {
         assertThat(List.of(pending.status(), slower.status())).containsOnly(202);
         assertThat(pending.body().has("slow-down")).isFalse();
         assertThat(slower.body().path("slow-down").asBoolean()).isTrue();
+    }
+
+    /** Goes to the provider and back as a browser does, and gives the callback's answer. */
+    private static Answer signIn(String name, UnaryOperator<JWTClaimsSet.Builder> change) {
+        Answer begun = server.sendWith("", "GET", "/api/v1/oidc/login", "");
+        Map<String, String> query = Splitter.on('&').withKeyValueSeparator('=').split(URI.create(location(begun)).getRawQuery());
+        provider.issue("opaque", provider.idToken(claims -> change.apply(
+                claims.subject("id-" + name).claim("preferred_username", name).claim("nonce", query.get("nonce")))));
+        return after(begun, "GET", "/api/v1/oidc/callback?code=c&state=" + query.get("state"));
+    }
+
+    private static String location(Answer answer) {
+        return answer.headers().firstValue("Location").orElseThrow();
+    }
+
+    /** Sends the cookie that an answer has set. */
+    private static Answer after(Answer answer, String method, String path) {
+        String cookie = answer.headers().allValues("Set-Cookie").getLast().replaceFirst(";.*", "");
+        return server.sendWith("", method, path, "", "Cookie", cookie, "Sec-Fetch-Site", "same-origin");
+    }
+
+    private static void assertAudited(String reason) {
+        await().untilAsserted(() -> assertThat(server.get("/api/v1/audit?action=sign-in").toString()).contains(reason));
+    }
+
+    @Test
+    void twoHundredGroupsPassBothEdgesAndThePortalsSignIn() {
+        String token = provider.token(TestProvider::manyGroups);
+        Answer browser = signIn("mia", TestProvider::manyGroups);
+
+        assertThat(rest(token)).isEqualTo(200);
+        assertThat(gnmi(token)).isEqualTo(Code.OK);
+        assertThat(after(browser, "GET", "/api/v1/me").body().path("groups")).hasSize(200);
+        assertThat(after(browser, "GET", "/api/v1/targets/system").status()).isEqualTo(200);
+        assertThat(after(browser, "POST", "/api/v1/logout").body().toString()).contains("/logout?", "client_id=trimtab").hasSizeLessThan(2000);
+    }
+
+    @Test
+    void auditLogSaysWhyASignInWasRefused() {
+        assertThat(location(signIn("ida", claims -> claims.audience("wiki")))).endsWith("failed=refused");
+        assertAudited("claim aud is 'wiki', but setting oidc-client is 'trimtab'");
+
+        provider.issue("opaque", provider.idToken(claims -> claims.claim("azp", "chat")));
+        server.sendWith("", "POST", "/api/v1/oidc/token", "{'request': 'long'}");
+        assertAudited("claim azp is 'chat'");
+
+        gnmi(provider.token(claims -> claims.issuer("https://v1.example.org")));
+        assertAudited("claim iss is 'https://v1.example.org'");
+
+        after(server.sendWith("", "GET", "/api/v1/oidc/login", ""), "GET", "/api/v1/oidc/callback?error=invalid_scope");
+        assertAudited("invalid_scope");
+    }
+
+    @Test
+    void namesakesNeitherSeeNorEndEachOthersSessions() {
+        Answer first = signIn("kim", claims -> claims);
+        Answer second = signIn("kim", claims -> claims.subject("another"));
+        List<String> ids = after(first, "GET", "/api/v1/sessions").body().findValuesAsText("id");
+        assertThat(ids).hasSize(1);
+
+        assertThat(after(second, "DELETE", "/api/v1/sessions/" + ids.getFirst()).status()).isEqualTo(404);
+        after(second, "DELETE", "/api/v1/sessions?user=kim");
+        assertThat(after(second, "GET", "/api/v1/me").status()).isEqualTo(401);
+        assertThat(after(first, "GET", "/api/v1/me").status()).isEqualTo(200);
+
+        server.addUser("kim", "'reader'");
+        assertThat(server.sendAs("kim", "GET", "/api/v1/sessions", "").body().get("sessions")).isEmpty();
+        assertThat(location(signIn("kim", claims -> claims))).endsWith("failed=refused");
+        assertThat(server.get("/api/v1/sessions?user=kim").findValuesAsText("id")).isEqualTo(ids);
     }
 }

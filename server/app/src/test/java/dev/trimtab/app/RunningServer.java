@@ -162,7 +162,8 @@ final class RunningServer implements AutoCloseable {
         }
         try {
             var response = client.send(request.build(), BodyHandlers.ofString());
-            return new Answer(response.statusCode(), JSON.readTree(response.body()), response.headers());
+            String json = response.statusCode() == 302 ? "" : response.body();
+            return new Answer(response.statusCode(), JSON.readTree(json), response.headers());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -117,8 +117,15 @@ public final class Authenticator {
         }
     }
 
+    /** Records a sign-in through the identity provider that has failed before there was a session. */
+    public void refused(Origin origin, Failure failure) {
+        refused("", origin, failure);
+    }
+
     private void refused(String name, Origin origin, Failure failure) {
         var somebody = new Principal(isUser.test(name) ? name : "", Set.of(), "", origin);
-        audit.record(new AuditEvent(somebody, Action.SIGN_IN, "login", Outcome.of(failure)));
+        // Only the administrator can mend a wrong claim, and a browser is not told of it.
+        List<String> what = name.isEmpty() ? List.of("login", failure.message()) : List.of("login");
+        audit.record(new AuditEvent(somebody, Action.SIGN_IN, what, what.size(), Outcome.of(failure), 0));
     }
 }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The credentials of a request. Secrets are not in its text form. */
 public sealed interface Credentials {
+    /** Of all headers of a request, at both edges. A token of Entra ID with 200 groups has 12 kB. */
+    int HEADER_BYTES_MAX = 32 << 10;
+
 
     /** A token, of this server or of an identity provider. */
     record Bearer(String token) implements Credentials {

@@ -34,11 +34,12 @@ public final class SessionList {
         this.people = people;
     }
 
-    /** Those of one user, or of all; the last used first. */
+    /** Those of one name, or of all; the last used first. The caller's own name stands for the caller's account. */
     public List<Row> of(Principal by, Optional<String> user) {
-        if (!user.equals(Optional.of(by.subject()))) {
-            people.requireAuditor(by);
+        if (user.equals(Optional.of(by.subject()))) {
+            return all(use.all()).stream().filter(row -> row.session().isOf(by)).toList();
         }
+        people.requireAuditor(by);
         return all(use.all()).stream()
                 .filter(row -> user.isEmpty() || row.session().user().equals(user.get()))
                 .toList();
@@ -63,7 +64,7 @@ public final class SessionList {
         Session found = all(use.all()).stream()
                 .map(Row::session)
                 .filter(session -> session.id().equals(id)
-                        && (isAdministrator || session.user().equals(by.subject())))
+                        && (isAdministrator || session.isOf(by)))
                 .findFirst()
                 .orElseThrow(
                         () -> new Failure.NotFound("there is no such session, or you may not end it").asException());

@@ -5,17 +5,18 @@ import com.nimbusds.jwt.proc.BadJWTException;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.ProviderAccount;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The names of the claims from which a principal is made.
  *
  * @param name the claim with the user's name; without it {@code sub} is the name
- * @param groups the claim with the groups: a list, or the name of a single one
+ * @param groups the claims with the groups; each is a list, or the name of a single group
  */
-record ClaimNames(String name, String groups) {
+record ClaimNames(String name, List<String> groups) {
     private static final int NAME_MAX = 200;
 
     Principal principal(JWTClaimsSet claims, boolean isPerson) throws BadJWTException {
@@ -37,11 +38,24 @@ record ClaimNames(String name, String groups) {
     }
 
     private Set<String> groups(JWTClaimsSet claims) throws BadJWTException {
-        Collection<?> all = values(claims, groups);
-        for (Object group : all) {
-            checked(groups, group);
+        Set<String> all = new HashSet<>();
+        for (String claim : groups) {
+            if (isDistributed(claims, claim)) {
+                throw new BadJWTException("its claim " + claim + " is only a link in _claim_names, as with more than"
+                        + " 200 groups in Entra ID; let the provider send only the groups of this application");
+            }
+            for (Object group : values(claims, claim)) {
+                all.add(topLevel(checked(claim, group)));
+            }
         }
-        return all.stream().map(group -> topLevel((String) group)).collect(Collectors.toSet());
+        return all;
+    }
+
+    /** Source: OpenID Connect Core, section 5.6.2. */
+    private static boolean isDistributed(JWTClaimsSet claims, String claim) {
+        return claims.getClaim(claim) == null
+                && claims.getClaim("_claim_names") instanceof Map<?, ?> links
+                && links.containsKey(claim);
     }
 
     /**

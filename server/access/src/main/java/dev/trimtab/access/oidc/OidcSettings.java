@@ -13,7 +13,7 @@ import javax.net.ssl.SSLContext;
  * @param audience what a token must be for; {@code oidc-audience}, default {@code trimtab}
  * @param client the server's own name at the provider; {@code oidc-client}, default {@code trimtab}
  * @param clientSecret a file with the secret of that client; {@code oidc-client-secret}, default none
- * @param groupsClaim the claim that holds the groups; {@code oidc-groups-claim}, default {@code groups}
+ * @param groupsClaims the claims that hold the groups; {@code oidc-groups-claim}, default {@code groups}
  * @param nameClaim the claim that holds the name of the user; {@code oidc-name-claim}, default {@code preferred_username}
  * @param tls trusts the authorities that may have signed the provider's certificate; {@code oidc-authorities}, default
  *     those that Java trusts
@@ -25,12 +25,13 @@ public record OidcSettings(
         String audience,
         String client,
         Optional<Path> clientSecret,
-        String groupsClaim,
+        List<String> groupsClaims,
         String nameClaim,
         Optional<SSLContext> tls,
         List<String> scopes,
         Optional<PersonClaim> personClaim) {
     public OidcSettings {
+        groupsClaims = List.copyOf(groupsClaims);
         scopes = List.copyOf(scopes);
     }
 }

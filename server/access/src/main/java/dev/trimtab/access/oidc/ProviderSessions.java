@@ -28,6 +28,7 @@ import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -75,11 +76,11 @@ final class ProviderSessions implements SessionSource {
     String begin(OIDCTokens of, Optional<Nonce> nonce) throws IOException, ProviderClient.RefusedException {
         JWT idToken = of.getIDToken();
         if (idToken == null) {
-            throw new ProviderClient.RefusedException("its answer has no ID token");
+            throw new ProviderClient.RefusedException("the provider's answer has no ID token");
         }
         JWTClaimsSet claims = tokens.ofIdToken(idToken);
         if (nonce.isPresent() && !nonce.get().getValue().equals(claims.getClaim("nonce"))) {
-            throw new ProviderClient.RefusedException("its ID token answers another sign-in");
+            throw new ProviderClient.RefusedException("the claim nonce of the ID token is that of another sign-in");
         }
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);
@@ -130,21 +131,22 @@ final class ProviderSessions implements SessionSource {
         }
         Live session = find(SessionRecords.key(text));
         if (session == null) {
-            throw ended();
+            throw ended("");
         }
         try {
             Principal principal = session.principal();
             return Optional.of(
                     new Identity(principal, Optional.empty(), Optional.of(listed(session.key, principal, 0))));
-        } catch (ProviderClient.RefusedException _) {
+        } catch (ProviderClient.RefusedException e) {
             remove(session.key);
-            throw ended();
+            throw ended(" (" + e.getMessage() + ")");
         }
     }
 
     private static Session listed(String key, Principal principal, long created) {
+        String account = Objects.requireNonNull(principal.providerAccount()).subject();
         return new Session(
-                key.substring(0, Session.ID_CHARS), Session.Kind.PROVIDER, principal.subject(), "", created, 0, "");
+                key.substring(0, Session.ID_CHARS), Session.Kind.PROVIDER, principal.subject(), "", created, 0, account);
     }
 
     @Override
@@ -175,8 +177,8 @@ final class ProviderSessions implements SessionSource {
         seal.renew();
     }
 
-    private static FailureException ended() {
-        return new Failure.Unauthenticated("the session has ended: log in again").asException();
+    private static FailureException ended(String reason) {
+        return new Failure.Unauthenticated("the session has ended: log in again" + reason).asException();
     }
 
     /** One person's tokens. */
@@ -204,7 +206,7 @@ final class ProviderSessions implements SessionSource {
                     refresh == null ? "" : refresh.getValue(),
                     ofIdToken,
                     merged,
-                    renewal.getEpochSecond());
+                    end.minus(OUTAGE_MAX).getEpochSecond());
         }
 
         synchronized void restore(SessionRecords.Saved saved) throws ProviderClient.RefusedException {
@@ -233,31 +235,40 @@ final class ProviderSessions implements SessionSource {
 
         private void renew() throws IOException, ProviderClient.RefusedException {
             if (refresh == null) {
-                throw new ProviderClient.RefusedException("it gave no refresh token");
+                throw new ProviderClient.RefusedException("the provider gave no refresh token; setting oidc-scopes may need offline_access");
             }
-            take(client.tokens(new RefreshTokenGrant(refresh)));
-            records.update(key, saved());
+            OIDCTokens next = client.tokens(new RefreshTokenGrant(refresh));
+            try {
+                take(next);
+            } finally {
+                records.update(key, saved()); // the refresh token is new, also if UserInfo is down
+            }
         }
 
         /**
          * The ID token says who it is. A claim that it lacks is taken from the access token, if that is a JWT for this server: Keycloak can
-         * be set to put the groups only there. An answer to a refresh may have no ID token (OpenID Connect Core, section 12.2).
+         * be set to put the groups only there. Groups that both lack are taken from UserInfo, as Okta needs.
+         * An answer to a refresh may have no ID token (OpenID Connect Core, section 12.2).
          */
         synchronized void take(OIDCTokens next) throws IOException, ProviderClient.RefusedException {
             refresh = next.getRefreshToken() == null ? refresh : next.getRefreshToken(); // the one before may be void
             Optional<JWTClaimsSet> id =
                     next.getIDToken() == null ? Optional.empty() : Optional.of(tokens.ofIdToken(next.getIDToken()));
             if (id.isPresent() && !subject.equals(id.get().getSubject())) {
-                throw new ProviderClient.RefusedException("its ID token is of somebody else");
+                throw new ProviderClient.RefusedException("the claim sub of the ID token has changed");
             }
             Optional<JWTClaimsSet> access = tokens.ofAccessToken(
                             next.getAccessToken().getValue())
-                    .filter(claims -> subject.equals(claims.getSubject()));
+                    .filter(claims -> subject.equals(ClaimNames.account(claims)));
 
             ofIdToken = id.map(JWTClaimsSet::toJSONObject).orElse(ofIdToken);
             Map<String, Object> claims = new HashMap<>(ofIdToken);
             access.ifPresent(more -> claims.putAll(more.toJSONObject()));
             id.ifPresent(_ -> claims.putAll(ofIdToken));
+            claims.put("sub", subject);
+            if (tokens.groupClaims(claims).isEmpty()) {
+                claims.putAll(tokens.groupClaims(client.userInfo(next.getAccessToken(), subject, access.isPresent())));
+            }
             principal = tokens.principal(claims);
             merged = claims;
             renewal = expiry(next, Stream.concat(id.stream(), access.stream()));

@@ -1,5 +1,6 @@
 package dev.trimtab.access.oidc;
 
+import com.google.common.collect.Maps;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -11,7 +12,7 @@ import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.JWTParser;
-import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import dev.trimtab.access.identity.CredentialVerifier;
 import dev.trimtab.access.identity.Credentials;
@@ -25,7 +26,6 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Date;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,13 +48,12 @@ final class ProviderTokens implements CredentialVerifier {
             JWSAlgorithm.ES384,
             JWSAlgorithm.ES512);
 
-    private static final Duration SKEW = Duration.ofSeconds(30);
     private static final Duration UNAVAILABLE = Duration.ofSeconds(5);
-    private static final int CHARACTERS_MAX = 16_384;
 
     private final InstantSource clock;
     private final ClaimNames names;
     private final VerifiedTokens<Identity> verified = new VerifiedTokens<>();
+    private final String issuer;
     private final String client;
     private final Optional<PersonClaim> personClaim;
     private final DefaultJWTProcessor<SecurityContext> accessTokens;
@@ -62,33 +61,19 @@ final class ProviderTokens implements CredentialVerifier {
 
     ProviderTokens(OidcSettings settings, Provider provider, InstantSource clock) {
         this.clock = clock;
-        this.names = new ClaimNames(settings.nameClaim(), settings.groupsClaim());
+        this.names = new ClaimNames(settings.nameClaim(), settings.groupsClaims());
         this.client = settings.client();
         this.personClaim = settings.personClaim();
-        this.idTokens = processor(settings, settings.client(), provider, clock);
-        this.accessTokens = processor(settings, settings.audience(), provider, clock);
+        this.issuer = settings.issuer().toString();
+        this.idTokens = processor(provider, new RequiredClaims(issuer, client, "oidc-client", clock));
+        this.accessTokens = processor(provider, new RequiredClaims(issuer, settings.audience(), "oidc-audience", clock));
         accessTokens.setJWSTypeVerifier(new DefaultJOSEObjectTypeVerifier<>(
                 JOSEObjectType.JWT, TokenKind.ACCESS_TOKEN, TokenKind.ACCESS_TOKEN_IN_FULL, null));
     }
 
-    private static DefaultJWTProcessor<SecurityContext> processor(
-            OidcSettings settings, String audience, Provider provider, InstantSource clock) {
+    private static DefaultJWTProcessor<SecurityContext> processor(Provider provider, RequiredClaims claims) {
         var processor = new DefaultJWTProcessor<SecurityContext>();
         processor.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, provider));
-        var claims =
-                new DefaultJWTClaimsVerifier<SecurityContext>(
-                        Set.of(audience),
-                        new JWTClaimsSet.Builder()
-                                .issuer(settings.issuer().toString())
-                                .build(),
-                        Set.of("exp", "sub"),
-                        Set.of()) {
-                    @Override
-                    protected Date currentTime() {
-                        return Date.from(clock.instant());
-                    }
-                };
-        claims.setMaxClockSkew((int) SKEW.toSeconds());
         processor.setJWTClaimsSetVerifier(claims);
         return processor;
     }
@@ -100,9 +85,10 @@ final class ProviderTokens implements CredentialVerifier {
      */
     JWTClaimsSet ofIdToken(JWT token) throws IOException, ProviderClient.RefusedException {
         try {
+            requireAlgorithm(token);
             JWTClaimsSet claims = idTokens.process(token, null);
             if (claims.getClaim("azp") instanceof String party && !party.equals(client)) {
-                throw new BadJOSEException("the ID token was issued to another client");
+                throw RequiredClaims.mismatch("azp", party, "oidc-client", client);
             }
             return claims;
         } catch (KeySourceException e) {
@@ -130,9 +116,25 @@ final class ProviderTokens implements CredentialVerifier {
     /** The principal of a session. Only an interactive sign-in begins one, so it is a person. */
     Principal principal(Map<String, Object> claims) throws ProviderClient.RefusedException {
         try {
+            if (!issuer.equals(claims.get("iss"))) { // a stored session, after the setting has changed
+                throw RequiredClaims.mismatch("iss", String.valueOf(claims.get("iss")), "oidc-issuer", issuer);
+            }
             return names.principal(JWTClaimsSet.parse(claims), true);
         } catch (ParseException | BadJOSEException e) {
             throw new ProviderClient.RefusedException(e);
+        }
+    }
+
+    /** Those of these claims that hold groups. */
+    Map<String, Object> groupClaims(Map<String, Object> claims) {
+        return Maps.filterKeys(claims, names.groups()::contains);
+    }
+
+    /** Authentik signs with the client secret until its provider has a signing key. */
+    private static void requireAlgorithm(JWT token) throws BadJOSEException {
+        if (!(token instanceof SignedJWT signed && ALGORITHMS.contains(signed.getHeader().getAlgorithm()))) {
+            throw new BadJOSEException("its header alg is none of RS, PS and ES; the provider must sign tokens"
+                    + " with a private key, and not encrypt them");
         }
     }
 
@@ -145,8 +147,8 @@ final class ProviderTokens implements CredentialVerifier {
 
     /** The identity of an access token; throws as {@link #verify}. */
     private Identity identity(String token) {
-        if (token.length() > CHARACTERS_MAX) {
-            throw refused("it is longer than " + CHARACTERS_MAX + " characters");
+        if (token.length() > Credentials.HEADER_BYTES_MAX) {
+            throw refused("it is longer than " + Credentials.HEADER_BYTES_MAX + " characters");
         }
         Identity identity = verified.get(token, this::read);
         if (identity.expires().stream().noneMatch(clock.instant()::isBefore)) {
@@ -158,12 +160,10 @@ final class ProviderTokens implements CredentialVerifier {
     private Identity read(String token) {
         try {
             JWT jwt = JWTParser.parse(token);
+            requireAlgorithm(jwt);
             JWTClaimsSet claims = accessTokens.process(jwt, null);
-            if (!TokenKind.isAccessToken(jwt, claims, client)) {
-                throw refused("it is an ID token, or cannot be told from one; send an access token,"
-                        + " or the token of a service account");
-            }
-            Instant expires = claims.getExpirationTime().toInstant().plus(SKEW);
+            TokenKind.requireAccessToken(jwt, claims, client);
+            Instant expires = claims.getExpirationTime().toInstant().plus(RequiredClaims.SKEW);
             boolean isPerson = personClaim.filter(claim -> claim.marks(claims)).isPresent();
             return new Identity(names.principal(claims, isPerson), Optional.of(expires));
         } catch (KeySourceException _) {

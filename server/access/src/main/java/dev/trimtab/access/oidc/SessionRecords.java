@@ -24,6 +24,9 @@ final class SessionRecords {
     /** A session that nobody has used for so long is removed when another begins. */
     private static final Duration IDLE_MAX = Duration.ofDays(30);
 
+    /** With 200 groups each, the quota is full before the count is. The rest is for sessions that grow when they are renewed. */
+    private static final long BYTES_MAX = (SessionQuota.MEBIBYTES << 20) * 3 / 4;
+
     private static final int REMOVED_AT_ONCE = 10;
 
     private final RecordStore store;
@@ -71,14 +74,15 @@ final class SessionRecords {
         }
     }
 
-    /** Adds a session. Idle ones make room, or else the one that was renewed longest ago. */
+    /** Adds a session. Idle ones make room, or else those that were renewed longest ago. */
     synchronized void add(String key, Saved session) {
         List<Table.Row<Saved>> all = sessions.rows();
         long idle = clock.instant().minus(IDLE_MAX).getEpochSecond();
+        boolean isFull = all.stream().mapToLong(row -> row.record().value().length).sum() >= BYTES_MAX;
         List<RecordChange> removals = all.stream()
                 .sorted(Comparator.comparingLong(Table.Row::version))
-                .limit(all.size() >= COUNT_MAX ? 1 : REMOVED_AT_ONCE)
-                .filter(old -> all.size() >= COUNT_MAX || old.value().renewal() < idle)
+                .limit(all.size() >= COUNT_MAX && !isFull ? 1 : REMOVED_AT_ONCE)
+                .filter(old -> isFull || all.size() >= COUNT_MAX || old.value().renewal() < idle)
                 .map(Table.Row::removal)
                 .toList();
         if (!removals.isEmpty()) {

@@ -15,12 +15,15 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Signs people in through the provider: in this browser with a code (OpenID Connect Core, section 3.1; PKCE, RFC 7636), or on another device
  * (RFC 8628). Thread-safe.
  */
 public final class SignIns {
+    private static final Logger log = LoggerFactory.getLogger(SignIns.class);
     private static final Duration RETRY = Duration.ofSeconds(5);
     /** Questions of one kind to the provider at one time that anybody can make this server ask. */
     private static final int QUESTIONS_MAX = 8;
@@ -180,6 +183,11 @@ public final class SignIns {
         return sessions.end(session).flatMap(idToken -> ask(() -> client.signOutPage(idToken, back)));
     }
 
+    /** Ends a session that nobody has been given. */
+    public void discard(String session) {
+        sessions.end(session);
+    }
+
     /** A question to the provider. */
     private interface Question<T> {
         T ask() throws IOException, ProviderClient.RefusedException;
@@ -193,10 +201,11 @@ public final class SignIns {
     private static <T> T ask(Question<T> question) {
         try {
             return question.ask();
-        } catch (IOException _) {
+        } catch (IOException e) {
+            log.atWarn().addKeyValue("reason", e.getMessage()).log("a sign-in got no answer from the identity provider");
             throw new Failure.Unavailable("the identity provider", RETRY).asException();
         } catch (ProviderClient.RefusedException e) {
-            throw new Failure.Unauthenticated("the identity provider refuses the sign-in: " + e.getMessage())
+            throw new Failure.Unauthenticated(String.valueOf(e.getMessage()))
                     .asException();
         }
     }

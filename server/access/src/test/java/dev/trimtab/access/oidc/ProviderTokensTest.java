@@ -10,7 +10,9 @@ import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.access.identity.Identity;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.ProviderAccount;
+import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.ConfigStore;
+import dev.trimtab.core.log.Table;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import java.net.URI;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -49,7 +52,7 @@ class ProviderTokensTest {
                 "trimtab",
                 "trimtab",
                 Optional.empty(),
-                "groups",
+                List.of("groups"),
                 "preferred_username",
                 Optional.empty(),
                 List.of("openid", "groups", "offline_access"),
@@ -357,5 +360,48 @@ class ProviderTokensTest {
 
         assertThat(identity(nameless).principal().providerAccount())
                 .isEqualTo(olga(false).providerAccount());
+    }
+
+    @Test
+    void refusalNamesTheClaimAndTheSetting() {
+        Map.of(
+                provider.token(claims -> claims.issuer("other")), "claim iss is 'other', but setting oidc-issuer",
+                provider.token(claims -> claims.audience("wiki")), "claim aud is 'wiki', but setting oidc-audience",
+                provider.token(claims -> claims.subject(null)), "claim sub is missing",
+                provider.token(claims -> claims.expirationTime(Date.from(Instant.EPOCH))), "claim exp is 1970",
+                provider.token(claims -> claims.notBeforeTime(Date.from(START.plusSeconds(60)))), "claim nbf",
+                provider.token(claims -> claims.claim("at_hash", "x")), "claim at_hash",
+                provider.signedWithPublicKeyAsSecret(), "header alg")
+                .forEach((token, reason) -> assertThat(refusal(token).message()).contains(reason));
+    }
+
+    @Test
+    void sessionAsRelease050StoredItIsOfAPersonButNotAtAnotherProvider() throws Exception {
+        var session = new Credentials.Bearer("trimtab-session.old");
+        new Table<>(store, "provider-sessions/", Codec.TEXT).put(SessionRecords.key("trimtab-session.old"), """
+                {"idToken": "%s", "subject": "4711", "refreshToken": "again", "idClaims": {}, "renewal": %d,
+                 "claims": {"iss": "%s", "sub": "4711", "preferred_username": "olga", "groups": ["operator"]}}"""
+                .formatted(provider.idToken(claims -> claims), START.getEpochSecond() + 60, provider.issuer()));
+        CredentialVerifier sessions = connect(provider.issuer()).verifiers().getFirst();
+
+        assertThat(sessions.verify(session).orElseThrow().principal()).isEqualTo(olga(true));
+        advance(Duration.ofMinutes(2));
+        assertThat(sessions.verify(session).orElseThrow().principal()).isEqualTo(olga(true));
+        try (var other = new TestProvider(START)) {
+            assertThatThrownBy(() -> connect(other.issuer()).verifiers().getFirst().verify(session))
+                    .hasMessageContaining("the session has ended");
+        }
+    }
+
+    @Test
+    void largeSessionsMakeRoomBeforeTheQuotaRefusesASignIn() {
+        var records = new SessionRecords(store, now::get);
+        var large = new SessionRecords.Saved("x".repeat(1_000_000), "", "", Map.of(), Map.of(), START.getEpochSecond());
+
+        for (int i = 0; i < 140; i++) {
+            records.add("key" + i, large);
+        }
+
+        assertThat(records.rows("")).extracting(Table.Row::id).contains("key139", "key60").doesNotContain("key0");
     }
 }

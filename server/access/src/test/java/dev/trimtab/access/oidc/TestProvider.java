@@ -23,8 +23,10 @@ import java.util.Date;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** A provider that answers through HTTP what a client of OpenID Connect asks first, and signs any token that a test wants. */
 public final class TestProvider implements AutoCloseable {
@@ -37,6 +39,9 @@ public final class TestProvider implements AutoCloseable {
     private volatile Supplier<String> accessTokens = this::token;
     private volatile Supplier<String> idTokens = () -> idToken(claims -> claims);
     private volatile String deviceRequest = "";
+    private volatile int userInfoStatus = 200;
+    private volatile String userInfo = "{\"sub\": \"4711\"}";
+    private volatile BiFunction<String, Boolean, String> clientRefusal = (_, _) -> "";
     private HttpServer server;
 
     public TestProvider(Instant now) throws IOException {
@@ -51,7 +56,8 @@ public final class TestProvider implements AutoCloseable {
             answer(exchange, """
                     {"issuer": "%1$s", "jwks_uri": "%1$s/keys", "subject_types_supported": ["public"],
                      "authorization_endpoint": "%1$s/authorize", "token_endpoint": "%1$s/token",
-                     "device_authorization_endpoint": "%1$s/device"}""".formatted(issuer()));
+                     "device_authorization_endpoint": "%1$s/device", "userinfo_endpoint": "%1$s/userinfo",
+                     "end_session_endpoint": "%1$s/logout"}""".formatted(issuer()));
         });
         started.createContext("/device", exchange -> {
             devices.incrementAndGet();
@@ -60,11 +66,39 @@ public final class TestProvider implements AutoCloseable {
                     {"device_code": "long", "user_code": "short", "verification_uri": "%s/confirm", "expires_in": 600}""".formatted(issuer()));
         });
         started.createContext("/keys", exchange -> answer(exchange, new JWKSet(key.toPublicJWK()).toString()));
-        started.createContext(
-                "/token", exchange -> answer(exchange, tokenStatus, tokenStatus == 200 ? tokens() : tokenError));
+        started.createContext("/token", this::answerWithTokens);
+        started.createContext("/userinfo", exchange -> {
+            boolean hasToken = exchange.getRequestHeaders().containsKey("Authorization");
+            answer(exchange, hasToken ? userInfoStatus : 401, userInfo);
+        });
         started.createContext("/realms", exchange -> answer(exchange, 404, "{\"error\": \"Realm does not exist\"}"));
         started.start();
         return started;
+    }
+
+    private void answerWithTokens(HttpExchange exchange) throws IOException {
+        String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        String refusal = clientRefusal.apply(form, exchange.getRequestHeaders().containsKey("Authorization"));
+        if (refusal.isEmpty()) {
+            answer(exchange, tokenStatus, tokenStatus == 200 ? tokens() : tokenError);
+        } else {
+            answer(exchange, 401, "{\"error\": \"invalid_client\", \"error_description\": \"" + refusal + "\"}");
+        }
+    }
+
+    /** The function gets a request's form and whether it has a secret. It gives the reason of a refusal, or an empty text. */
+    void refuseClient(BiFunction<String, Boolean, String> refusal) {
+        clientRefusal = refusal;
+    }
+
+    void answerUserInfoWith(int status, String body) {
+        userInfoStatus = status;
+        userInfo = body.replace('\'', '"');
+    }
+
+    /** As many groups as Entra ID puts into a token: {@code operator}, and 199 object IDs. */
+    public static JWTClaimsSet.Builder manyGroups(JWTClaimsSet.Builder claims) {
+        return claims.claim("groups", IntStream.range(0, 200).mapToObj(i -> i == 0 ? "operator" : new UUID(i, i).toString()).toList());
     }
 
     private String tokens() {
@@ -74,7 +108,7 @@ public final class TestProvider implements AutoCloseable {
     }
 
     /** Gives these tokens from now on; an empty ID token is left out. */
-    void issue(String accessToken, String idToken) {
+    public void issue(String accessToken, String idToken) {
         tokenStatus = 200;
         accessTokens = () -> accessToken;
         idTokens = () -> idToken;

@@ -1,5 +1,6 @@
 package dev.trimtab.api.gnmi;
 
+import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.grpc.GrpcServers;
@@ -49,6 +50,7 @@ final class GrpcListener implements AutoCloseable {
         var builder = NettyServerBuilder.forAddress(address, credentials)
                 .executor(executor)
                 .maxInboundMessageSize(settings.messageBytesMax())
+                .maxInboundMetadataSize(Credentials.HEADER_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(CALLS_PER_CONNECTION_MAX)
                 .keepAliveTime(settings.keepAlive().toNanos(), TimeUnit.NANOSECONDS)
                 .permitKeepAliveTime(PROBES_MIN.toNanos(), TimeUnit.NANOSECONDS)

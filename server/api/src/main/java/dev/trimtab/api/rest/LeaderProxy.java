@@ -43,7 +43,6 @@ final class LeaderProxy extends ProxyHandler {
     /** Each stream of events and each request that waits for a backend has one. */
     private static final int CONNECTIONS_MAX = 4096;
 
-    private static final int HEADER_BYTES_MAX = 16 << 10;
 
     private final ClusterTls tls;
     private final Routing routing;
@@ -96,7 +95,7 @@ final class LeaderProxy extends ProxyHandler {
         client.setDefaultRequestContentType(null);
         client.setConnectTimeout(CONNECT_TIMEOUT.toMillis());
         client.setMaxConnectionsPerDestination(CONNECTIONS_MAX);
-        client.setMaxRequestHeadersSize(HEADER_BYTES_MAX);
+        client.setMaxRequestHeadersSize(RestConnectors.FORWARDED_HEADER_BYTES_MAX);
         // Less than the leader's own: a request on a connection that it is closing would have an unknown outcome.
         client.setIdleTimeout(RestFront.NODE_IDLE_TIMEOUT.dividedBy(2).toMillis());
     }

@@ -1,10 +1,13 @@
 package dev.trimtab.api.rest;
 
+import dev.trimtab.access.identity.Credentials;
 import dev.trimtab.api.rest.http.HttpsCertificate;
 import dev.trimtab.api.rest.http.RestSettings;
 import java.util.EnumSet;
 import java.util.Optional;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.http.UriCompliance.Violation;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
@@ -16,6 +19,12 @@ import org.eclipse.jetty.server.ServerConnector;
 
 /** How Jetty listens for REST, on a single node and on a node of a cluster. */
 final class RestConnectors {
+    /** A node adds headers to what it forwards. */
+    static final int FORWARDED_HEADER_BYTES_MAX = Credentials.HEADER_BYTES_MAX + (8 << 10);
+
+    /** Less than the headers may have, because answers repeat a URL in theirs. */
+    private static final int URL_CHARACTERS_MAX = 8 << 10;
+
     private RestConnectors() {}
 
     /**
@@ -24,6 +33,13 @@ final class RestConnectors {
      */
     static HttpConfiguration configure(HttpConfiguration http) {
         http.setSendServerVersion(false);
+        http.setRequestHeaderSize(Credentials.HEADER_BYTES_MAX);
+        http.addCustomizer((request, _) -> {
+            if (String.valueOf(request.getHttpURI().getPathQuery()).length() > URL_CHARACTERS_MAX) {
+                throw new HttpException.RuntimeException(HttpStatus.URI_TOO_LONG_414);
+            }
+            return request;
+        });
         http.setUriCompliance(UriCompliance.from(EnumSet.of(
                 Violation.AMBIGUOUS_PATH_SEPARATOR,
                 Violation.AMBIGUOUS_PATH_ENCODING,

@@ -43,7 +43,6 @@ public final class RestFront implements AutoCloseable {
     static final Duration NODE_IDLE_TIMEOUT = Duration.ofMinutes(12);
 
     private static final Logger log = LoggerFactory.getLogger(RestFront.class);
-    private static final int FORWARDED_HEADER_BYTES_MAX = 16 << 10;
 
     private final RestSettings settings;
     private final Routing routing;
@@ -93,7 +92,7 @@ public final class RestFront implements AutoCloseable {
         forwarded.setForwardedOnly(true);
         forwarded.setForwardedHeader(LeaderProxy.FORWARDED);
         HttpConfiguration http = RestConnectors.configure(new HttpConfiguration());
-        http.setRequestHeaderSize(FORWARDED_HEADER_BYTES_MAX);
+        http.setRequestHeaderSize(RestConnectors.FORWARDED_HEADER_BYTES_MAX);
         http.addCustomizer(new SecureRequestCustomizer(false));
         http.addCustomizer(forwarded);
         http.addCustomizer((request, _) -> new Request.Wrapper(request) {

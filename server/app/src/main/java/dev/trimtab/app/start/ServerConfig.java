@@ -485,7 +485,7 @@ public record ServerConfig(
                     text("oidc-audience", "trimtab"),
                     text("oidc-client", "trimtab"),
                     file("oidc-client-secret"),
-                    text("oidc-groups-claim", "groups"),
+                    List.of(text("oidc-groups-claim", "groups").split("\\s*,\\s*", -1)),
                     text("oidc-name-claim", "preferred_username"),
                     file("oidc-authorities").map(file -> trusting(file).context()),
                     scopes("oidc-scopes"),

@@ -672,10 +672,13 @@ final class RefusalsTest {
     void whatHttpItselfRefusesIsAProblemToo() throws Exception {
         Answer request = RawHttp.send(rest, "GET / HTTP/1.1\r\nHost: x\r\nHost: y\r\n\r\n");
         Answer header = RawHttp.send(
-                rest, "GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nX: " + "x".repeat(20_000) + "\r\n\r\n");
+                rest, "GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nX: " + "x".repeat(34_000) + "\r\n\r\n");
+        Answer url = RawHttp.send(rest, "GET /" + "x".repeat(9000) + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
 
         assertThat(request.status()).isEqualTo(400);
         assertThat(request.problem()).isEqualTo("malformed");
+        assertThat(url.status()).isEqualTo(414);
+        assertThat(url.problem()).isEqualTo("too-large");
         assertThat(header.status()).isEqualTo(431);
         assertThat(header.problem()).isEqualTo("too-large");
     }

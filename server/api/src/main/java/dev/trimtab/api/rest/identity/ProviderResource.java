@@ -20,8 +20,12 @@ import dev.trimtab.engine.failure.FailureException;
 import io.javalin.http.Context;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +94,7 @@ public final class ProviderResource {
         setCookie(ctx, "", Duration.ZERO);
         ctx.header("Cache-Control", "no-store").header("Referrer-Policy", "no-referrer");
         if (state == null || code == null || code.isBlank() || kept == null) {
+            authenticator.refused(SessionResource.origin(ctx), new Failure.Unauthenticated(incomplete(ctx)));
             ctx.redirect(LOGIN_PAGE + "?failed=refused");
         } else {
             finish(ctx, kept, state, code);
@@ -98,16 +103,41 @@ public final class ProviderResource {
 
     private void finish(Context ctx, String kept, String state, String code) {
         try {
-            SignIns.Finished finished = authenticator.logIn(
-                    "",
-                    SessionResource.origin(ctx),
-                    () -> signIns().finish(kept, state, code),
-                    SignIns.Finished::session);
+            SignIns.Finished finished = recorded(ctx, () -> signIns().finish(kept, state, code));
+            admit(ctx, finished.session());
             SessionResource.setCookie(ctx, finished.session(), SESSION, isSecure(ctx));
             ctx.redirect(finished.page());
         } catch (FailureException e) {
             boolean isLater = e.failure() instanceof Failure.Unavailable || e.failure() instanceof Failure.Throttled;
             ctx.redirect(LOGIN_PAGE + "?failed=" + (isLater ? "unavailable" : "refused"));
+        }
+    }
+
+    private static String incomplete(Context ctx) {
+        if (ctx.cookie(COOKIE) == null) {
+            return "the browser came back without the cookie of its sign-in; check setting rest-url";
+        }
+        String said = Stream.of("error", "error_description").map(ctx::queryParam).filter(Objects::nonNull).collect(Collectors.joining(": "));
+        return ("the browser came back without a code. " + said.replaceAll("[^ -~]", " ")).strip();
+    }
+
+    /** Takes a step of a sign-in, and records a refusal. */
+    private <T> T recorded(Context ctx, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (FailureException e) {
+            authenticator.refused(SessionResource.origin(ctx), e.failure());
+            throw e;
+        }
+    }
+
+    /** The session of somebody who is refused here, for the name of a local account, does not stay. */
+    private void admit(Context ctx, String session) {
+        try {
+            authenticator.logIn("", SessionResource.origin(ctx), () -> session, Function.identity());
+        } catch (FailureException e) {
+            signIns().discard(session);
+            throw e;
         }
     }
 
@@ -131,15 +161,15 @@ public final class ProviderResource {
         if (request.isBlank()) {
             throw Json.malformed("'request' in the body is empty");
         }
-        SignIns.Poll poll = known.finishOnOtherDevice(request, ctx.ip());
+        SignIns.Poll poll = recorded(ctx, () -> known.finishOnOtherDevice(request, ctx.ip()));
         ctx.status(poll.session().isPresent() ? 200 : 202);
         ObjectNode body = poll.session().map(token -> loggedIn(ctx, token)).orElseGet(Json::object);
         return body.setAll(new DeviceTokenPendingDto(nullIfFalse(poll.slowDown())).toJson());
     }
 
-    private ObjectNode loggedIn(Context ctx, String session) {
+    private ObjectNode loggedIn(Context ctx, String token) {
         Origin origin = SessionResource.origin(ctx);
-        String token = authenticator.logIn("", origin, () -> session, Function.identity());
+        admit(ctx, token);
         String name = authenticator
                 .authenticate(new Credentials.Bearer(token), origin)
                 .subject();
