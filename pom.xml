@@ -84,12 +84,11 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <assertj.version>3.27.6</assertj.version>
+    <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <atomix.version>3.1.12</atomix.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.86</bouncycastle.version>
-    <caffeine.version>3.2.3</caffeine.version>
     <ecs-logging.version>1.7.0</ecs-logging.version>
     <fabric8.version>8.0.0</fabric8.version>
     <failsafe.version>3.3.2</failsafe.version>
@@ -98,17 +97,18 @@
     <jackson.version>2.22.4</jackson.version>
     <jackson-jq.version>1.6.2</jackson-jq.version>
     <javalin.version>7.2.3</javalin.version>
-    <!-- That of Javalin. -->
-    <jetty.version>12.1.12</jetty.version>
+    <jazzer.version>0.30.0</jazzer.version>
+    <!-- The minor version is that of Javalin. -->
+    <jetty.version>12.1.15</jetty.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.13.4</junit.version>
     <mongodb.version>5.15.0</mongodb.version>
-    <kotlin.version>2.2.20</kotlin.version>
+    <kotlin.version>2.2.21</kotlin.version>
     <kotlinx-immutable.version>0.4.0</kotlinx-immutable.version>
-    <logback.version>1.5.20</logback.version>
-    <netty.version>4.1.137.Final</netty.version>
+    <logback.version>1.5.38</logback.version>
+    <netty.version>4.1.141.Final</netty.version>
     <nimbus.version>10.9.1</nimbus.version>
     <zxcvbn.version>1.9.0</zxcvbn.version>
     <oidc-sdk.version>11.39</oidc-sdk.version>
@@ -170,6 +170,20 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-bom</artifactId>
         <version>${protobuf.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty</groupId>
+        <artifactId>jetty-bom</artifactId>
+        <version>${jetty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jetty.ee10</groupId>
+        <artifactId>jetty-ee10-bom</artifactId>
+        <version>${jetty.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -697,9 +711,9 @@
         <version>${jgit.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.github.ben-manes.caffeine</groupId>
-        <artifactId>caffeine</artifactId>
-        <version>${caffeine.version}</version>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer</artifactId>
+        <version>${jazzer.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars</groupId>
@@ -763,12 +777,12 @@
       <dependency>
         <groupId>io.github.classgraph</groupId>
         <artifactId>classgraph</artifactId>
-        <version>4.8.199</version>
+        <version>4.8.200</version>
       </dependency>
       <dependency>
         <groupId>com.typesafe</groupId>
         <artifactId>config</artifactId>
-        <version>1.4.9</version>
+        <version>1.4.10</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
@@ -876,7 +890,7 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>5.1.8</version>
+          <version>5.1.12</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -894,7 +908,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.5.6</version>
           <configuration>
             <argLine>"@${maven.multiModuleProjectDirectory}/distribution/server.options" "@${maven.multiModuleProjectDirectory}/test/runner/jvm.options" "-Dtrimtab.home=${maven.multiModuleProjectDirectory}" "-Dtrimtab.corpora=${maven.multiModuleProjectDirectory}/../shared/corpora" ${surefire.extraArgs}</argLine>
             <excludedGroups>thorough</excludedGroups>
@@ -903,7 +917,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.6.3</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -1044,6 +1058,8 @@
                     <bannedDependencies>
                       <excludes>
                         <exclude>log4j:log4j</exclude>
+                        <exclude>ch.qos.logback:*:(,1.5.25)</exclude>
+                        <exclude>com.github.ben-manes.caffeine:caffeine</exclude>
                         <exclude>org.slf4j:slf4j-simple</exclude>
                         <exclude>junit:junit:*:*:compile</exclude>
                         <exclude>io.netty:*:(,4.1.136.Final]</exclude>

@@ -50,10 +50,6 @@
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.github.ben-manes.caffeine</groupId>
-      <artifactId>caffeine</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.trimtab</groupId>
       <artifactId>trimtab-store</artifactId>
       <scope>test</scope>

@@ -24,7 +24,6 @@
     <dependency>
       <groupId>org.eclipse.jetty</groupId>
       <artifactId>jetty-proxy</artifactId>
-      <version>${jetty.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.trimtab</groupId>

@@ -1,7 +1,7 @@
 package dev.trimtab.access.identity;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.authz.Origin;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -48,10 +48,10 @@ final class PasswordThrottle {
     }
 
     private static <V> Cache<String, V> cache(InstantSource clock, Duration lifetime) {
-        return Caffeine.newBuilder()
+        return CacheBuilder.newBuilder()
                 .maximumSize(ENTRIES_MAX)
                 .expireAfterWrite(lifetime)
-                .ticker(() -> clock.millis() * 1_000_000)
+                .ticker(new ClockTicker(clock))
                 .build();
     }
 

@@ -1,7 +1,8 @@
 package dev.trimtab.access.identity;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.util.concurrent.UncheckedExecutionException;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.engine.failure.Failure;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 
 /**
  * Knows users by their names and passwords.
@@ -40,10 +42,10 @@ final class Passwords implements CredentialVerifier {
     Passwords(Accounts accounts, Clock clock) {
         this.accounts = accounts;
         this.throttle = new PasswordThrottle(clock);
-        this.verified = Caffeine.newBuilder()
+        this.verified = CacheBuilder.newBuilder()
                 .maximumSize(VERIFIED_MAX)
                 .expireAfterWrite(VERIFIED_FOR)
-                .ticker(() -> clock.millis() * 1_000_000)
+                .ticker(new ClockTicker(clock))
                 .build();
         new SecureRandom().nextBytes(digestKey);
     }
@@ -66,13 +68,22 @@ final class Passwords implements CredentialVerifier {
     Account verify(String name, String password, Origin origin) {
         String key = digest(origin.address() + " " + name, password);
         while (true) {
-            PasswordHash checked = verified.get(key, _ -> checks.next(() -> check(name, password, origin)));
+            PasswordHash checked = checkOnce(key, name, password, origin);
             Optional<Account> user =
                     accounts.find(name).filter(account -> hash(account).equals(Optional.of(checked)));
             if (user.isPresent()) {
                 return enabled(user.get());
             }
             verified.asMap().remove(key, checked); // The password was changed since it was checked.
+        }
+    }
+
+    /** Clients that start together share one check. */
+    private PasswordHash checkOnce(String key, String name, String password, Origin origin) {
+        try {
+            return verified.get(key, () -> checks.next(() -> check(name, password, origin)));
+        } catch (ExecutionException | UncheckedExecutionException e) {
+            throw e.getCause() instanceof FailureException refusal ? refusal : new IllegalStateException(e);
         }
     }
 

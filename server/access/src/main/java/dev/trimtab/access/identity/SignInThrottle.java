@@ -1,12 +1,13 @@
 package dev.trimtab.access.identity;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.connections.Backoff;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 
 /**
  * Slows down who guesses passwords, or begins sign-ins and never ends them: five attempts are free, then each failed one doubles the wait,
@@ -33,29 +34,25 @@ public final class SignInThrottle {
 
     public SignInThrottle(InstantSource clock) {
         this.clock = clock;
-        this.attempts = Caffeine.newBuilder()
+        this.attempts = CacheBuilder.newBuilder()
                 .maximumSize(NAMES_MAX)
                 .expireAfterWrite(FORGOTTEN_AFTER)
-                .ticker(() -> clock.millis() * 1_000_000)
+                .ticker(new ClockTicker(clock))
                 .build();
     }
 
     /** Counts an attempt, or throws {@code Throttled} when it comes too early; one that comes too early is not counted. */
-    public void begin(String name) {
+    public synchronized void begin(String name) {
         Instant now = clock.instant();
-        attempts.asMap().compute(name, (_, before) -> {
-            if (before == null) {
-                return new Attempts(1, now);
-            }
-            Duration wait = Duration.between(now, before.nextAt());
-            if (wait.isPositive()) {
-                throw new Failure.Throttled("too many failed sign-ins, try again later", wait).asException();
-            }
-            return new Attempts(before.failed() + 1, now);
-        });
+        Attempts before = Objects.requireNonNullElse(attempts.getIfPresent(name), new Attempts(0, now));
+        Duration wait = Duration.between(now, before.nextAt());
+        if (wait.isPositive()) {
+            throw new Failure.Throttled("too many failed sign-ins, try again later", wait).asException();
+        }
+        attempts.put(name, new Attempts(before.failed() + 1, now));
     }
 
-    public void succeeded(String name) {
+    public synchronized void succeeded(String name) {
         attempts.invalidate(name);
     }
 }

@@ -1,7 +1,7 @@
 package dev.trimtab.access.identity;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.function.Function;
@@ -16,7 +16,7 @@ public final class VerifiedTokens<T> {
     private static final int COUNT_MAX = 10_000;
 
     private final Cache<String, T> verified =
-            Caffeine.newBuilder().maximumSize(COUNT_MAX).build();
+            CacheBuilder.newBuilder().maximumSize(COUNT_MAX).build();
 
     /**
      * The claims of a token.

@@ -1,7 +1,7 @@
 package dev.trimtab.access.oidc;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.JWTParser;
@@ -53,7 +53,7 @@ final class ProviderSessions implements SessionSource {
     private final InstantSource clock;
     private final SecureRandom random = new SecureRandom();
     private final Cache<String, Live> sessions =
-            Caffeine.newBuilder().maximumSize(SessionRecords.COUNT_MAX).build();
+            CacheBuilder.newBuilder().maximumSize(SessionRecords.COUNT_MAX).build();
 
     ProviderSessions(
             ProviderClient client,

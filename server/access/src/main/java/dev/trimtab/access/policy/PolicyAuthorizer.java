@@ -1,7 +1,7 @@
 package dev.trimtab.access.policy;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
@@ -67,7 +67,7 @@ public final class PolicyAuthorizer implements AlarmAuthorizer {
     private InForce with(AccessRules rules) {
         return new InForce(
                 rules,
-                Caffeine.newBuilder()
+                CacheBuilder.newBuilder()
                         .maximumSize(DECISIONS_MAX)
                         .expireAfterWrite(keptFor)
                         .build());

@@ -2,9 +2,9 @@ package dev.trimtab.access.policy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.common.base.Suppliers;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.styra.opa.wasm.OpaPolicy;
 import dev.trimtab.core.authz.PolicyDecision;
 import java.io.IOException;
@@ -34,7 +34,8 @@ final class WasmEngine implements PolicyEngine {
     private final byte[] module;
     private final String data;
     /** Caches parsed answers by their text. People mostly have the same one for every target, and it is read once. */
-    private final Cache<String, PolicyDecision> decisions = Caffeine.newBuilder()
+    private final Cache<String, PolicyDecision> decisions = CacheBuilder.newBuilder()
+            .concurrencyLevel(1) // or each segment gets a part of the weight
             .maximumWeight(ANSWERS_MAX)
             .weigher((String answer, PolicyDecision _) -> answer.length())
             .build();
@@ -66,7 +67,13 @@ final class WasmEngine implements PolicyEngine {
 
     @Override
     public PolicyDecision decide(String question) {
-        return decisions.get(evaluate(question), WasmEngine::read);
+        String answer = evaluate(question);
+        PolicyDecision decision = decisions.getIfPresent(answer);
+        if (decision == null) {
+            decision = read(answer);
+            decisions.put(answer, decision);
+        }
+        return decision;
     }
 
     /** Reads {@code [{"result": ...}]}. */

@@ -1,7 +1,7 @@
 package dev.trimtab.api.rest.http;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import dev.trimtab.engine.failure.Failure;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,7 +20,7 @@ public final class RequestRate {
     private final long interval;
     private final LongSupplier nanoTime;
     /** For each user the time at which everything that was sent so far would have been sent at an even rate. */
-    private final Cache<String, AtomicLong> evenTimes = Caffeine.newBuilder()
+    private final Cache<String, AtomicLong> evenTimes = CacheBuilder.newBuilder()
             .maximumSize(USERS_MAX)
             .expireAfterAccess(Duration.ofMinutes(1))
             .build();
@@ -41,7 +41,7 @@ public final class RequestRate {
             return;
         }
         long now = nanoTime.getAsLong();
-        evenTimes.get(user, _ -> new AtomicLong(now)).updateAndGet(evenTime -> {
+        evenTimes.asMap().computeIfAbsent(user, _ -> new AtomicLong(now)).updateAndGet(evenTime -> {
             long next = (evenTime - now < 0 ? now : evenTime) + interval;
             if (next - now > SECOND) {
                 throw new Failure.Throttled(
