@@ -80,4 +80,16 @@ class PathStringsTest {
             assertThat(Path.parse(path.toString())).isEqualTo(path);
         }
     }
+
+    @Test
+    void nameWithASignIsNotWrittenAsAnotherPath() {
+        String text = "/a\\/b\\[k=v\\]\\\\";
+
+        assertThat(Path.parse(text)).hasToString(text);
+    }
+
+    @Test
+    void pathOfVeryManyElementsIsRefused() {
+        assertThatIllegalArgumentException().isThrownBy(() -> Path.parse("/a[k=v]".repeat(5001))).withMessageContaining("more than 10000");
+    }
 }

@@ -13,8 +13,12 @@ import java.util.TreeMap;
  * conventions of OpenConfig.
  */
 final class PathText {
+    /** Of elements and keys together. Two characters make one, which takes fifty times their memory. */
+    private static final int PARTS_MAX = 10_000;
+
     private final String text;
     private int at;
+    private int parts;
 
     private PathText(String text) {
         this.text = text;
@@ -30,24 +34,23 @@ final class PathText {
         }
         var out = new StringBuilder();
         for (PathElement element : path.elements()) {
-            out.append('/').append(element.name());
+            escape(element.name(), "/[]\\", out.append('/'));
             element.keys().forEach((key, value) -> {
                 out.append('[').append(key).append('=');
-                escape(value, out);
+                escape(value, "]\\", out);
                 out.append(']');
             });
         }
         return out.toString();
     }
 
-    private static void escape(String value, StringBuilder out) {
+    private static void escape(String value, String signs, StringBuilder out) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
             switch (c) {
-                case ']', '\\' -> out.append('\\').append(c);
                 case '\n' -> out.append("\\n");
                 case '\r' -> out.append("\\r");
-                default -> out.append(c);
+                default -> (signs.indexOf(c) < 0 ? out : out.append('\\')).append(c);
             }
         }
     }
@@ -67,6 +70,7 @@ final class PathText {
     }
 
     private PathElement element() {
+        count();
         var name = new StringBuilder();
         while (at < text.length() && "/[".indexOf(text.charAt(at)) < 0) {
             char c = text.charAt(at++);
@@ -86,6 +90,7 @@ final class PathText {
     }
 
     private void key(Map<String, String> keys) {
+        count();
         int equals = text.indexOf('=', at);
         int close = text.indexOf(']', at);
         if (equals < 0 || (close >= 0 && close < equals)) {
@@ -107,6 +112,12 @@ final class PathText {
         at++;
         if (keys.put(name, value.toString()) != null) {
             throw wrong("key '" + name + "' is given twice");
+        }
+    }
+
+    private void count() {
+        if (++parts > PARTS_MAX) {
+            throw new IllegalArgumentException("a path has more than " + PARTS_MAX + " elements and keys");
         }
     }
 

@@ -13,6 +13,7 @@ import dev.trimtab.feature.services.testing.TestRunner;
 import dev.trimtab.feature.services.testing.WrongFileException;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
+import dev.trimtab.pluginhost.PluginClient;
 import dev.trimtab.plugins.ModelPlugins;
 import dev.trimtab.plugins.PluginBounds;
 import dev.trimtab.plugins.RefusedFileException;
@@ -32,7 +33,6 @@ import java.util.stream.Stream;
 public final class ServiceTestMain {
     private static final int FAILED = 1;
     private static final int USAGE = 2;
-    private static final int FILE_BYTES_MAX = 16 << 20;
 
     private ServiceTestMain() {}
 
@@ -86,7 +86,7 @@ public final class ServiceTestMain {
             throw new WrongFileException(folder, "there is no such folder");
         }
         try {
-            return new YangBundle(FILE_BYTES_MAX).read(folder);
+            return new YangBundle(PluginClient.DEFAULT.descriptionBytesMax()).read(folder);
         } catch (RefusedFileException | ProviderNotFoundException e) {
             throw new WrongFileException(folder, e);
         }

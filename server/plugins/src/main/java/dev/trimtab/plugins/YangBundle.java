@@ -1,6 +1,7 @@
 package dev.trimtab.plugins;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.io.ByteStreams;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Encodings;
@@ -10,6 +11,7 @@ import dev.trimtab.model.Quirk;
 import dev.trimtab.model.XPathExtension;
 import dev.trimtab.model.YangSource;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -37,9 +39,9 @@ public final class YangBundle {
 
     private final long bytesMax;
 
-    /** @param bytesMax largest file that is read */
+    /** @param bytesMax of all files together, unpacked; an eighth of the heap if that is less */
     public YangBundle(long bytesMax) {
-        this.bytesMax = bytesMax;
+        this.bytesMax = Math.min(bytesMax, Runtime.getRuntime().maxMemory() / 8);
     }
 
     /** A {@code model.json} stands for the folder that it is in: a ConfigMap has no folders of its own. */
@@ -67,6 +69,7 @@ public final class YangBundle {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException("there is no model.json in it");
         }
+        requireRoom(List.of(file));
         JsonNode json = DocumentReader.DEFAULT.json(text(file)).json();
         json.fieldNames().forEachRemaining(member -> {
             if (!MEMBERS.contains(member)) {
@@ -92,6 +95,7 @@ public final class YangBundle {
                     .sorted()
                     .toList();
         }
+        requireRoom(files);
         Set<String> missing = new HashSet<>(implemented);
         var sources = new ArrayList<YangSource>();
         for (Path file : files) {
@@ -106,10 +110,20 @@ public final class YangBundle {
         return sources;
     }
 
-    private String text(Path file) throws IOException {
-        if (Files.size(file) > bytesMax) {
-            throw new IllegalArgumentException(file.getFileName() + " has more than " + bytesMax + " bytes");
+    /** Counts the bytes, because a zip can state any size. */
+    private void requireRoom(List<Path> files) throws IOException {
+        long left = bytesMax;
+        for (Path file : files) {
+            try (InputStream in = Files.newInputStream(file)) {
+                left -= Math.max(Files.size(file), ByteStreams.exhaust(ByteStreams.limit(in, left + 1)));
+            }
+            if (left < 0) {
+                throw new IllegalArgumentException("with " + file.getFileName() + ", the model has more than " + bytesMax + " bytes");
+            }
         }
+    }
+
+    private static String text(Path file) throws IOException {
         try {
             return Encodings.decode(Files.readAllBytes(file));
         } catch (DocumentException e) {

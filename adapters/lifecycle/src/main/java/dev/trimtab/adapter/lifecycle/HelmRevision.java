@@ -1,5 +1,8 @@
 package dev.trimtab.adapter.lifecycle;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.adapter.kit.BackendRefusedException;
@@ -30,8 +33,10 @@ record HelmRevision(
         JsonNode values,
         boolean isServerSide,
         List<Workload> workloads) {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int BYTES_MAX = 32 << 20;
+    /** A Secret of 1 MiB can unpack to a thousand times that, and each token becomes an object. */
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxDocumentLength(32 << 20).maxTokenCount(1_000_000).build())
+            .build());
 
     static HelmRevision read(JsonNode secret) throws BackendRefusedException {
         try {
@@ -39,7 +44,7 @@ record HelmRevision(
             JsonNode release;
             try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(
                     base64.decode(base64.decode(secret.at("/data/release").asText()))))) {
-                release = JSON.readTree(in.readNBytes(BYTES_MAX));
+                release = JSON.readTree(in);
             }
             return new HelmRevision(
                     release.at("/info/status").asText(),
@@ -52,6 +57,8 @@ record HelmRevision(
                     workloads(
                             release.path("manifest").asText(),
                             release.path("namespace").asText()));
+        } catch (StreamConstraintsException _) {
+            throw new BackendRefusedException("Helm's Secret '" + secret.at("/metadata/name").asText() + "' is too large when it is unpacked");
         } catch (IOException | IllegalArgumentException | DateTimeParseException _) {
             // Without the cause, which may quote secret values.
             throw new BackendRefusedException(

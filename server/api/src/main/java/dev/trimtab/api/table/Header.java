@@ -12,6 +12,9 @@ public final class Header {
 
     public static final int COLUMNS_MAX = 500;
 
+    /** That of Excel. */
+    private static final int CELL_CHARACTERS_MAX = 32_767;
+
     /** What a spreadsheet writes for a formula that has failed, such as #REF!, #NAME?, #N/A, #NV. */
     private static final Pattern FORMULA_ERROR = Pattern.compile("#([\\p{Lu}/0]+[!?]|N/?[ADV])");
 
@@ -54,6 +57,12 @@ public final class Header {
                             "it has " + (used > width ? used : cells.size()) + " values, and the header names "
                                     + width);
             return;
+        }
+        for (var column : columns().entrySet()) {
+            if (cells.get(column.getKey()).length() > CELL_CHARACTERS_MAX) {
+                file.faults().add(line, column.getValue() + " has more than " + CELL_CHARACTERS_MAX + " characters");
+                return;
+            }
         }
         columns.rows().accept(cells, line);
     }

@@ -3,6 +3,7 @@ package dev.trimtab.api.table;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.memory.WorkingMemory;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -19,6 +20,8 @@ public final class XlsxFile {
 
     private static final int SHEETS_MAX = 100;
 
+    private final XlsxBudget budget = new XlsxBudget();
+
     private XlsxFile() {}
 
     public static boolean is(byte[] bytes) {
@@ -27,7 +30,12 @@ public final class XlsxFile {
 
     /** Reads the sheet with the wanted name, or for an empty one the first visible sheet that has a header. */
     public static void read(byte[] bytes, String wanted, TableContent file) {
-        try (ReadableWorkbook workbook = XlsxArchive.open(bytes)) {
+        var reader = new XlsxFile();
+        ScopedValue.where(WorkingMemory.OF_REQUEST, reader.budget).run(() -> reader.readSheet(bytes, wanted, file));
+    }
+
+    private void readSheet(byte[] bytes, String wanted, TableContent file) {
+        try (ReadableWorkbook workbook = XlsxArchive.open(bytes, budget)) {
             List<Sheet> visible = workbook.getSheets()
                     .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
                     .limit(SHEETS_MAX)
@@ -43,7 +51,7 @@ public final class XlsxFile {
             }
             for (Sheet sheet : tried) {
                 try (Stream<Row> rows = sheet.openStream()) {
-                    if (read(rows.iterator(), file)) {
+                    if (readRows(rows.iterator(), file)) {
                         if (workbook.getSheets().count() > 1) {
                             file.note("Only the sheet '" + sheet.getName() + "' is read.");
                             file.faults().inSheet(sheet.getName());
@@ -63,7 +71,7 @@ public final class XlsxFile {
     }
 
     /** False if the sheet has no header. */
-    private static boolean read(Iterator<Row> rows, TableContent file) {
+    private boolean readRows(Iterator<Row> rows, TableContent file) {
         List<Row> top = ImmutableList.copyOf(Iterators.limit(rows, Header.LINES_MAX));
         Row names = top.stream()
                 .filter(row -> file.score(cells(row, 0)) > 0)
@@ -78,11 +86,11 @@ public final class XlsxFile {
             file.note("What stands above the header in line " + names.getRowNum() + " is not read.");
         }
         Iterators.concat(top.listIterator(top.indexOf(names) + 1), rows)
-                .forEachRemaining(row -> read(row, header, file));
+                .forEachRemaining(row -> readRow(row, header, file));
         return true;
     }
 
-    private static void read(Row row, Header header, TableContent file) {
+    private void readRow(Row row, Header header, TableContent file) {
         if (row.isHidden()) {
             file.note("Hidden rows are read too.");
         }
@@ -98,13 +106,16 @@ public final class XlsxFile {
                 return;
             }
         }
-        header.row(row.getRowNum(), cells(row, header.width()));
+        List<String> cells = cells(row, header.width());
+        budget.work(10L * cells.size());
+        budget.keep(WorkingMemory.COPIES * header.columns().keySet().stream().mapToLong(column -> cells.get(column).length()).sum());
+        header.row(row.getRowNum(), cells);
     }
 
-    private static List<String> cells(Row row, int atLeast) {
+    private List<String> cells(Row row, int atLeast) {
         return IntStream.range(0, Math.max(atLeast, Math.min(row.getCellCount(), Header.COLUMNS_MAX + 1)))
                 .mapToObj(column ->
-                        row.getOptionalCell(column).map(XlsxCells::text).orElse(""))
+                        row.getOptionalCell(column).map(XlsxCells::text).map(budget::shown).orElse(""))
                 .toList();
     }
 }

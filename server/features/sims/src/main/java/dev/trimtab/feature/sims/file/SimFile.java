@@ -84,7 +84,7 @@ public final class SimFile {
             throw Faults.unreadable("the file has more than " + CARDS_MAX + " cards; import it in parts");
         }
         if (cards.size() % CHARGED_AT_ONCE == 0) {
-            WorkingMemory.current().need((long) CHARGED_AT_ONCE * CARD_BYTES);
+            WorkingMemory.current().need((long) (cards.size() + CHARGED_AT_ONCE) * CARD_BYTES);
         }
         Map<Field, String> values = new EnumMap<>(Field.class);
         List<String> causes = new ArrayList<>();

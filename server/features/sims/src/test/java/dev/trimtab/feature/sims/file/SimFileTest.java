@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.memory.WorkingMemory;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -380,5 +382,17 @@ final class SimFileTest {
 
     private static SimFile read(byte[] bytes) {
         return SimFile.read(bytes, new Layout("", Map.of()));
+    }
+
+    @Test
+    void requestPaysForAllCardsAndAnOverlongCellIsAFault() {
+        var needed = new LongAccumulator(Math::max, 0);
+        WorkingMemory memory = needed::accumulate;
+
+        SimFile file = memory.charging(() -> read("IMSI,Description\n" + "001010000000001,\n".repeat(2000) + "001010000000002," + "x".repeat(40_000)));
+
+        assertThat(needed.get()).isEqualTo(8_000_000);
+        assertThat(file.cards()).hasSize(2000);
+        assertThat(file.faults().count()).isOne();
     }
 }
