@@ -20,7 +20,10 @@ class DeviceLoginTest {
         String poll = "POST /api/v1/oidc/token";
         try (var server = new ScriptedServer()
                         .answer("GET /api/v1/login", 200, "{\"provider\": true}")
-                        .answer("POST /api/v1/oidc/device", 200, "{\"request\": \"r\", \"interval\": 2, \"code\": \"C\", \"address\": \"a\", \"complete-address\": \"a\"}");
+                        .answer(
+                                "POST /api/v1/oidc/device",
+                                200,
+                                "{\"request\": \"r\", \"interval\": 2, \"code\": \"C\", \"address\": \"a\", \"complete-address\": \"a\"}");
                 var api = new ApiClient(URI.create(server.url()), "", TlsFiles.NONE)) {
             List<Duration> pauses = new ArrayList<>();
             var screen = new StringWriter();

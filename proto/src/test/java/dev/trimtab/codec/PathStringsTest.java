@@ -90,6 +90,8 @@ class PathStringsTest {
 
     @Test
     void pathOfVeryManyElementsIsRefused() {
-        assertThatIllegalArgumentException().isThrownBy(() -> Path.parse("/a[k=v]".repeat(5001))).withMessageContaining("more than 10000");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Path.parse("/a[k=v]".repeat(5001)))
+                .withMessageContaining("more than 10000");
     }
 }

@@ -53,7 +53,8 @@ public record DeviceLogin(ApiClient api, PrintWriter screen, Consumer<Duration> 
     private LoginDto awaitConfirmation(DeviceLoginDto begun) {
         screen.println("Open " + Plain.of(begun.completeAddress()));
         boolean hasCode = !begun.completeAddress().equals(begun.address()); // Entra ID has no address with the code
-        screen.println("in a browser, and " + (hasCode ? "check that it shows" : "enter") + " the code " + Plain.of(begun.code()));
+        screen.println("in a browser, and " + (hasCode ? "check that it shows" : "enter") + " the code "
+                + Plain.of(begun.code()));
         screen.flush();
         var confirmed = Call.of(IdentityApi.GET_TOKEN_OF_DEVICE).body(new DeviceTokenRequestDto(begun.request()));
         Duration pause = Duration.ofSeconds(Math.max(1, begun.interval()));

@@ -273,17 +273,26 @@ class ClusterForwardingTest {
     void providersTokenAndSessionWithTwoHundredGroupsPassAFollowerOfEachLeader() throws Exception {
         try (var provider = new TestProvider(Instant.now().plusSeconds(3600));
                 var cluster = new TestCluster(folder).create(2, Map.of("oidc-issuer", provider.issuer()))) {
-            String token = provider.token(claims -> TestProvider.manyGroups(claims).claim("more", "x".repeat(14_000)));
+            String token =
+                    provider.token(claims -> TestProvider.manyGroups(claims).claim("more", "x".repeat(14_000)));
             provider.issue("opaque", provider.idToken(TestProvider::manyGroups));
             cluster.lead(1);
-            String session = cluster.rest(2, "POST", "/api/v1/oidc/token", "{'request': 'long'}").body().path("token").asText();
+            String session = cluster.rest(2, "POST", "/api/v1/oidc/token", "{'request': 'long'}")
+                    .body()
+                    .path("token")
+                    .asText();
 
             for (int follower : List.of(2, 1)) {
                 cluster.lead(3 - follower);
                 for (String bearer : List.of(token, session)) {
-                    var request = cluster.request(follower, "/api/v1/targets/system").setHeader("Authorization", "Bearer " + bearer);
-                    assertThat(cluster.http().send(request.build(), BodyHandlers.discarding()).statusCode()).isEqualTo(200);
-                    assertThat(GnmiProbe.get(cluster.server(follower).gnmiPort(), bearer)).isEqualTo(Code.OK);
+                    var request = cluster.request(follower, "/api/v1/targets/system")
+                            .setHeader("Authorization", "Bearer " + bearer);
+                    assertThat(cluster.http()
+                                    .send(request.build(), BodyHandlers.discarding())
+                                    .statusCode())
+                            .isEqualTo(200);
+                    assertThat(GnmiProbe.get(cluster.server(follower).gnmiPort(), bearer))
+                            .isEqualTo(Code.OK);
                 }
             }
         }

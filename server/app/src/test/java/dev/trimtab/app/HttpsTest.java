@@ -70,7 +70,11 @@ class HttpsTest {
     @EnumSource
     void serverSpeaksTheVersionOfHttpThatTheClientWants(HttpClient.Version version) throws Exception {
         try (HttpClient client = client(version)) {
-            var answer = client.send(request("/api/v1/health").header("Like-A-Large-Token", "x".repeat(30_000)).build(), BodyHandlers.discarding());
+            var answer = client.send(
+                    request("/api/v1/health")
+                            .header("Like-A-Large-Token", "x".repeat(30_000))
+                            .build(),
+                    BodyHandlers.discarding());
 
             assertThat(answer.statusCode()).isEqualTo(200);
             assertThat(answer.version()).isEqualTo(version);

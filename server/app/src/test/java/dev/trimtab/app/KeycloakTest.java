@@ -229,16 +229,25 @@ class KeycloakTest {
         JsonNode other = tokens("trimtab", "wiki", "grant_type=client_credentials");
         String token = own.required("access_token").asText();
 
-        assertThat(server.sendWith("Bearer " + token, "GET", "/api/v1/me", "").body().path("name").asText()).isEqualTo("service-account-pipeline");
+        assertThat(server.sendWith("Bearer " + token, "GET", "/api/v1/me", "")
+                        .body()
+                        .path("name")
+                        .asText())
+                .isEqualTo("service-account-pipeline");
         assertThat(GnmiProbe.get(server.gnmiPort(), token)).isEqualTo(Code.NOT_FOUND);
         assertThat(rest(own.required("id_token").asText())).isEqualTo(401);
         assertThat(rest(other.required("access_token").asText())).isEqualTo(401);
         assertThat(isPerson(token)).isFalse();
-        assertThat(isPerson(accessToken("trimtab", "pipeline", "olga", "aglo"))).as("a script with a password").isFalse();
+        assertThat(isPerson(accessToken("trimtab", "pipeline", "olga", "aglo")))
+                .as("a script with a password")
+                .isFalse();
         try (var browser = new Browser()) {
             String back = form(Map.of("redirect_uri", here + "/api/v1/live"));
-            var page = browser.open(provider + "/realms/trimtab/protocol/openid-connect/auth?response_type=code&scope=openid&client_id=pipeline&" + back);
-            String code = browser.signIn(page, "olga", "aglo").uri().getRawQuery().replaceFirst(".*(code=[^&]+).*", "$1");
+            var page = browser.open(provider
+                    + "/realms/trimtab/protocol/openid-connect/auth?response_type=code&scope=openid&client_id=pipeline&"
+                    + back);
+            String code =
+                    browser.signIn(page, "olga", "aglo").uri().getRawQuery().replaceFirst(".*(code=[^&]+).*", "$1");
             JsonNode olga = tokens("trimtab", "pipeline", "grant_type=authorization_code&" + code + "&" + back);
             assertThat(isPerson(olga.required("access_token").asText())).isTrue();
         }
@@ -246,9 +255,16 @@ class KeycloakTest {
 
     /** With the manual's {@code oidc-person-claim}. */
     private static boolean isPerson(String token) {
-        var config = ServerConfig.parse(Map.of("oidc-issuer", provider + "/realms/trimtab", "oidc-person-claim", "auth_time"));
-        return OpenIdConnect.connect(config.oidc().orElseThrow(), InstantSource.system()).on(ConfigStore.inMemory())
-                .verifiers().getLast().verify(new Credentials.Bearer(token)).orElseThrow().principal().isPerson();
+        var config = ServerConfig.parse(
+                Map.of("oidc-issuer", provider + "/realms/trimtab", "oidc-person-claim", "auth_time"));
+        return OpenIdConnect.connect(config.oidc().orElseThrow(), InstantSource.system())
+                .on(ConfigStore.inMemory())
+                .verifiers()
+                .getLast()
+                .verify(new Credentials.Bearer(token))
+                .orElseThrow()
+                .principal()
+                .isPerson();
     }
 
     private static int rest(String token) {
@@ -260,7 +276,8 @@ class KeycloakTest {
     private static void addClient(String name, boolean isForTrimtab) throws Exception {
         ObjectNode client = JSON.createObjectNode()
                 .put("clientId", name)
-                .put("secret", "secret").put("serviceAccountsEnabled", true)
+                .put("secret", "secret")
+                .put("serviceAccountsEnabled", true)
                 .put("directAccessGrantsEnabled", true);
         client.putArray("redirectUris").add(here + "/api/v1/live");
         if (isForTrimtab) {

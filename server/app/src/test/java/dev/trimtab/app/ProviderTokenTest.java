@@ -113,10 +113,7 @@ class ProviderTokenTest {
 
     @Test
     void sessionsThroughTheProviderAreListedAndEnded() {
-        provider.answerRequestsForTokensWith(
-                200,
-                "{'access_token': 'opaque', 'token_type': 'Bearer', 'id_token': '" + provider.idToken(claims -> claims)
-                        + "'}");
+        provider.issue("opaque", provider.idToken(claims -> claims));
         List<String> sessions = Stream.generate(
                         () -> server.sendWith("", "POST", "/api/v1/oidc/token", "{'request': 'long'}")
                                 .body()
@@ -159,9 +156,14 @@ class ProviderTokenTest {
     /** Goes to the provider and back as a browser does, and gives the callback's answer. */
     private static Answer signIn(String name, UnaryOperator<JWTClaimsSet.Builder> change) {
         Answer begun = server.sendWith("", "GET", "/api/v1/oidc/login", "");
-        Map<String, String> query = Splitter.on('&').withKeyValueSeparator('=').split(URI.create(location(begun)).getRawQuery());
-        provider.issue("opaque", provider.idToken(claims -> change.apply(
-                claims.subject("id-" + name).claim("preferred_username", name).claim("nonce", query.get("nonce")))));
+        Map<String, String> query = Splitter.on('&')
+                .withKeyValueSeparator('=')
+                .split(URI.create(location(begun)).getRawQuery());
+        provider.issue(
+                "opaque",
+                provider.idToken(claims -> change.apply(claims.subject("id-" + name)
+                        .claim("preferred_username", name)
+                        .claim("nonce", query.get("nonce")))));
         return after(begun, "GET", "/api/v1/oidc/callback?code=c&state=" + query.get("state"));
     }
 
@@ -176,7 +178,9 @@ class ProviderTokenTest {
     }
 
     private static void assertAudited(String reason) {
-        await().untilAsserted(() -> assertThat(server.get("/api/v1/audit?action=sign-in").toString()).contains(reason));
+        await().untilAsserted(() -> assertThat(
+                        server.get("/api/v1/audit?action=sign-in").toString())
+                .contains(reason));
     }
 
     @Test
@@ -188,7 +192,9 @@ class ProviderTokenTest {
         assertThat(gnmi(token)).isEqualTo(Code.OK);
         assertThat(after(browser, "GET", "/api/v1/me").body().path("groups")).hasSize(200);
         assertThat(after(browser, "GET", "/api/v1/targets/system").status()).isEqualTo(200);
-        assertThat(after(browser, "POST", "/api/v1/logout").body().toString()).contains("/logout?", "client_id=trimtab").hasSizeLessThan(2000);
+        assertThat(after(browser, "POST", "/api/v1/logout").body().toString())
+                .contains("/logout?", "client_id=trimtab")
+                .hasSizeLessThan(2000);
     }
 
     @Test
@@ -214,14 +220,17 @@ class ProviderTokenTest {
         List<String> ids = after(first, "GET", "/api/v1/sessions").body().findValuesAsText("id");
         assertThat(ids).hasSize(1);
 
-        assertThat(after(second, "DELETE", "/api/v1/sessions/" + ids.getFirst()).status()).isEqualTo(404);
+        assertThat(after(second, "DELETE", "/api/v1/sessions/" + ids.getFirst()).status())
+                .isEqualTo(404);
         after(second, "DELETE", "/api/v1/sessions?user=kim");
         assertThat(after(second, "GET", "/api/v1/me").status()).isEqualTo(401);
         assertThat(after(first, "GET", "/api/v1/me").status()).isEqualTo(200);
 
         server.addUser("kim", "'reader'");
-        assertThat(server.sendAs("kim", "GET", "/api/v1/sessions", "").body().get("sessions")).isEmpty();
+        assertThat(server.sendAs("kim", "GET", "/api/v1/sessions", "").body().get("sessions"))
+                .isEmpty();
         assertThat(location(signIn("kim", claims -> claims))).endsWith("failed=refused");
-        assertThat(server.get("/api/v1/sessions?user=kim").findValuesAsText("id")).isEqualTo(ids);
+        assertThat(server.get("/api/v1/sessions?user=kim").findValuesAsText("id"))
+                .isEqualTo(ids);
     }
 }

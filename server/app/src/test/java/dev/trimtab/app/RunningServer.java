@@ -155,8 +155,10 @@ final class RunningServer implements AutoCloseable {
      */
     Answer sendWith(String authorization, String method, String path, String body, String... headers) {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.restPort() + path))
-                .header("Authorization", authorization)
                 .method(method, BodyPublishers.ofString(body.replace('\'', '"')));
+        if (!authorization.isEmpty()) {
+            request.header("Authorization", authorization);
+        }
         if (headers.length > 0) {
             request.headers(headers);
         }

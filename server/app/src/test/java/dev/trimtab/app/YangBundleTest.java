@@ -30,7 +30,8 @@ class YangBundleTest {
 
         assertThat(new YangBundle(40_000).read(file).sources()).hasSize(2);
         for (Path zip : List.of(file, lying)) {
-            assertThatThrownBy(() -> new YangBundle(20_000).read(zip)).hasMessage("with b.yang, the model has more than 20000 bytes");
+            assertThatThrownBy(() -> new YangBundle(20_000).read(zip))
+                    .hasMessage("with b.yang, the model has more than 20000 bytes");
         }
     }
 }

@@ -118,7 +118,8 @@ public final class YangBundle {
                 left -= Math.max(Files.size(file), ByteStreams.exhaust(ByteStreams.limit(in, left + 1)));
             }
             if (left < 0) {
-                throw new IllegalArgumentException("with " + file.getFileName() + ", the model has more than " + bytesMax + " bytes");
+                throw new IllegalArgumentException(
+                        "with " + file.getFileName() + ", the model has more than " + bytesMax + " bytes");
             }
         }
     }

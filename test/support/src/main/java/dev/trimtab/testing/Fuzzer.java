@@ -31,7 +31,8 @@ public record Fuzzer(Class<?> target, String guides, int runs) {
 
     /** Fails if an input makes the target throw, hang or run out of memory. That input stays in {@code target/fuzz}. */
     public void run(List<byte[]> samples) throws IOException, InterruptedException {
-        Path folder = Files.createTempDirectory(Files.createDirectories(Path.of("target/fuzz").toAbsolutePath()), target.getSimpleName());
+        Path folder = Files.createTempDirectory(
+                Files.createDirectories(Path.of("target/fuzz").toAbsolutePath()), target.getSimpleName());
         var names = new StringBuilder();
         for (int i = 0; i < samples.size(); i++) {
             Files.write(folder.resolve("sample-" + i), samples.get(i));
@@ -39,14 +40,17 @@ public record Fuzzer(Class<?> target, String guides, int runs) {
         }
         Path log = folder.resolve("log");
         Process jazzer = new ProcessBuilder(command(names.toString()))
-                .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             int status = jazzer.waitFor();
             String said = Files.readString(log, ISO_8859_1);
             if (status != 0 || !said.contains("Done " + runs + " runs")) {
                 int finding = said.indexOf("== Java Exception");
-                throw new AssertionError("Jazzer ended with " + status + "; the input and the log are in " + folder + "\n"
-                        + said.substring(finding < 0 ? Math.max(0, said.length() - 3000) : finding));
+                throw new AssertionError("Jazzer ended with " + status + "; the input and the log are in " + folder
+                        + "\n" + said.substring(finding < 0 ? Math.max(0, said.length() - 3000) : finding));
             }
         } finally {
             jazzer.destroyForcibly();
@@ -72,7 +76,10 @@ public record Fuzzer(Class<?> target, String guides, int runs) {
                 "-Dtrimtab.fuzz.target=" + target.getName(),
                 "com.code_intelligence.jazzer.Jazzer",
                 "--target_class=" + FuzzTarget.class.getName(),
-                "--disabled_hooks=" + SANITIZERS.replaceAll("\\w+", "com.code_intelligence.jazzer.sanitizers.$0").replaceAll("\\s+", ":"),
+                "--disabled_hooks="
+                        + SANITIZERS
+                                .replaceAll("\\w+", "com.code_intelligence.jazzer.sanitizers.$0")
+                                .replaceAll("\\s+", ":"),
                 "--instrumentation_includes=" + guides,
                 "--custom_hook_includes=" + guides,
                 "-seed=" + Integer.getInteger("trimtab.seed", 1),

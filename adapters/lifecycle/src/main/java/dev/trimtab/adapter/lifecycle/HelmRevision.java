@@ -35,7 +35,10 @@ record HelmRevision(
         List<Workload> workloads) {
     /** A Secret of 1 MiB can unpack to a thousand times that, and each token becomes an object. */
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxDocumentLength(32 << 20).maxTokenCount(1_000_000).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxDocumentLength(32 << 20)
+                    .maxTokenCount(1_000_000)
+                    .build())
             .build());
 
     static HelmRevision read(JsonNode secret) throws BackendRefusedException {
@@ -58,7 +61,8 @@ record HelmRevision(
                             release.path("manifest").asText(),
                             release.path("namespace").asText()));
         } catch (StreamConstraintsException _) {
-            throw new BackendRefusedException("Helm's Secret '" + secret.at("/metadata/name").asText() + "' is too large when it is unpacked");
+            throw new BackendRefusedException(
+                    "Helm's Secret '" + secret.at("/metadata/name").asText() + "' is too large when it is unpacked");
         } catch (IOException | IllegalArgumentException | DateTimeParseException _) {
             // Without the cause, which may quote secret values.
             throw new BackendRefusedException(

@@ -14,7 +14,6 @@ public sealed interface Credentials {
     /** Of all headers of a request, at both edges. A token of Entra ID with 200 groups has 12 kB. */
     int HEADER_BYTES_MAX = 32 << 10;
 
-
     /** A token, of this server or of an identity provider. */
     record Bearer(String token) implements Credentials {
         @Override

@@ -63,8 +63,7 @@ public final class SessionList {
         boolean isAdministrator = people.isAdministrator(by);
         Session found = all(use.all()).stream()
                 .map(Row::session)
-                .filter(session -> session.id().equals(id)
-                        && (isAdministrator || session.isOf(by)))
+                .filter(session -> session.id().equals(id) && (isAdministrator || session.isOf(by)))
                 .findFirst()
                 .orElseThrow(
                         () -> new Failure.NotFound("there is no such session, or you may not end it").asException());

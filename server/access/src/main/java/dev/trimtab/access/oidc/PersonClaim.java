@@ -29,8 +29,7 @@ public record PersonClaim(String name, Optional<String> value) {
     }
 
     boolean marks(JWTClaimsSet claims) {
-        return ClaimNames.values(claims, name).stream()
-                .anyMatch(found -> found != null && matches(found.toString()));
+        return ClaimNames.values(claims, name).stream().anyMatch(found -> found != null && matches(found.toString()));
     }
 
     private boolean matches(String found) {

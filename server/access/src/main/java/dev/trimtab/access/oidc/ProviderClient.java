@@ -143,7 +143,8 @@ final class ProviderClient {
      *
      * @param isForThisServer whether this server is the token's audience. Then UserInfo need not take it, and Entra ID's does not
      */
-    Map<String, Object> userInfo(AccessToken token, String subject, boolean isForThisServer) throws IOException, RefusedException {
+    Map<String, Object> userInfo(AccessToken token, String subject, boolean isForThisServer)
+            throws IOException, RefusedException {
         URI endpoint = provider.metadata().getUserInfoEndpointURI();
         if (endpoint == null) {
             return Map.of();

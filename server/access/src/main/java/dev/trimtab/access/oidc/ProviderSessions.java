@@ -146,7 +146,13 @@ final class ProviderSessions implements SessionSource {
     private static Session listed(String key, Principal principal, long created) {
         String account = Objects.requireNonNull(principal.providerAccount()).subject();
         return new Session(
-                key.substring(0, Session.ID_CHARS), Session.Kind.PROVIDER, principal.subject(), "", created, 0, account);
+                key.substring(0, Session.ID_CHARS),
+                Session.Kind.PROVIDER,
+                principal.subject(),
+                "",
+                created,
+                0,
+                account);
     }
 
     @Override
@@ -235,7 +241,8 @@ final class ProviderSessions implements SessionSource {
 
         private void renew() throws IOException, ProviderClient.RefusedException {
             if (refresh == null) {
-                throw new ProviderClient.RefusedException("the provider gave no refresh token; setting oidc-scopes may need offline_access");
+                throw new ProviderClient.RefusedException(
+                        "the provider gave no refresh token; setting oidc-scopes may need offline_access");
             }
             OIDCTokens next = client.tokens(new RefreshTokenGrant(refresh));
             try {

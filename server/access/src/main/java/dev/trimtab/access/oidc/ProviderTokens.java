@@ -66,7 +66,8 @@ final class ProviderTokens implements CredentialVerifier {
         this.personClaim = settings.personClaim();
         this.issuer = settings.issuer().toString();
         this.idTokens = processor(provider, new RequiredClaims(issuer, client, "oidc-client", clock));
-        this.accessTokens = processor(provider, new RequiredClaims(issuer, settings.audience(), "oidc-audience", clock));
+        this.accessTokens =
+                processor(provider, new RequiredClaims(issuer, settings.audience(), "oidc-audience", clock));
         accessTokens.setJWSTypeVerifier(new DefaultJOSEObjectTypeVerifier<>(
                 JOSEObjectType.JWT, TokenKind.ACCESS_TOKEN, TokenKind.ACCESS_TOKEN_IN_FULL, null));
     }
@@ -132,7 +133,8 @@ final class ProviderTokens implements CredentialVerifier {
 
     /** Authentik signs with the client secret until its provider has a signing key. */
     private static void requireAlgorithm(JWT token) throws BadJOSEException {
-        if (!(token instanceof SignedJWT signed && ALGORITHMS.contains(signed.getHeader().getAlgorithm()))) {
+        if (!(token instanceof SignedJWT signed
+                && ALGORITHMS.contains(signed.getHeader().getAlgorithm()))) {
             throw new BadJOSEException("its header alg is none of RS, PS and ES; the provider must sign tokens"
                     + " with a private key, and not encrypt them");
         }

@@ -37,7 +37,9 @@ record RequiredClaims(String issuer, String audience, String audienceSetting, In
         if (!expiry.isAfter(now.minus(SKEW))) {
             throw new BadJWTException("it has expired: its claim exp is " + expiry + ", and it is " + now);
         }
-        Instant start = claims.getNotBeforeTime() == null ? now : claims.getNotBeforeTime().toInstant();
+        Instant start = claims.getNotBeforeTime() == null
+                ? now
+                : claims.getNotBeforeTime().toInstant();
         if (!start.isBefore(now.plus(SKEW))) {
             throw new BadJWTException("it is not valid yet: its claim nbf is " + start + ", and it is " + now);
         }

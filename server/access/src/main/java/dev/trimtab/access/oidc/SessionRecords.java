@@ -78,7 +78,8 @@ final class SessionRecords {
     synchronized void add(String key, Saved session) {
         List<Table.Row<Saved>> all = sessions.rows();
         long idle = clock.instant().minus(IDLE_MAX).getEpochSecond();
-        boolean isFull = all.stream().mapToLong(row -> row.record().value().length).sum() >= BYTES_MAX;
+        boolean isFull =
+                all.stream().mapToLong(row -> row.record().value().length).sum() >= BYTES_MAX;
         List<RecordChange> removals = all.stream()
                 .sorted(Comparator.comparingLong(Table.Row::version))
                 .limit(all.size() >= COUNT_MAX && !isFull ? 1 : REMOVED_AT_ONCE)

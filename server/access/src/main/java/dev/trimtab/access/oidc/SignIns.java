@@ -202,11 +202,12 @@ public final class SignIns {
         try {
             return question.ask();
         } catch (IOException e) {
-            log.atWarn().addKeyValue("reason", e.getMessage()).log("a sign-in got no answer from the identity provider");
+            log.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("a sign-in got no answer from the identity provider");
             throw new Failure.Unavailable("the identity provider", RETRY).asException();
         } catch (ProviderClient.RefusedException e) {
-            throw new Failure.Unauthenticated(String.valueOf(e.getMessage()))
-                    .asException();
+            throw new Failure.Unauthenticated(String.valueOf(e.getMessage())).asException();
         }
     }
 }

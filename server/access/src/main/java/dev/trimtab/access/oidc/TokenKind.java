@@ -56,7 +56,9 @@ final class TokenKind {
         }
         require(claims.getClaim("nonce") == null, "it has the claim nonce");
         if (claims.getAudience().contains(client)) {
-            require(hasAny(claims, OF_ENTRA_ACCESS_TOKENS), "its claim aud is the server's client ID, and it has no claim scope");
+            require(
+                    hasAny(claims, OF_ENTRA_ACCESS_TOKENS),
+                    "its claim aud is the server's client ID, and it has no claim scope");
             // Any application of the tenant can get a token for this audience. Only a role says that it is meant to.
             if (ClaimNames.values(claims, "roles").isEmpty()) {
                 throw new BadJWTException("its claim roles is missing; assign an app role to the program");

@@ -47,8 +47,16 @@ class ProviderDialectsTest {
     }
 
     private OpenIdConnect connect(String audience, Optional<String> personClaim) {
-        var settings = new OidcSettings(URI.create(provider.issuer()), audience, CLIENT, Optional.of(secret), List.of("groups", "roles"),
-                "preferred_username", Optional.empty(), List.of("openid", "profile", "offline_access"), personClaim.map(PersonClaim::parse));
+        var settings = new OidcSettings(
+                URI.create(provider.issuer()),
+                audience,
+                CLIENT,
+                Optional.of(secret),
+                List.of("groups", "roles"),
+                "preferred_username",
+                Optional.empty(),
+                List.of("openid", "profile", "offline_access"),
+                personClaim.map(PersonClaim::parse));
         return OpenIdConnect.connect(settings, () -> now).on(store);
     }
 
@@ -59,7 +67,9 @@ class ProviderDialectsTest {
     private Principal principal(String token) {
         return oidc.verifiers().stream()
                 .flatMap(verifier -> verifier.verify(new Credentials.Bearer(token)).stream())
-                .findFirst().orElseThrow().principal();
+                .findFirst()
+                .orElseThrow()
+                .principal();
     }
 
     private void assertRefused(JWTClaimsSet.Builder claims, String reason) {
@@ -85,8 +95,14 @@ class ProviderDialectsTest {
     }
 
     private static JWTClaimsSet.Builder oktaAccessToken(String subject) {
-        return new JWTClaimsSet.Builder().audience("api://trimtab").subject(subject).claim("ver", 1).jwtID("AT.1")
-                .claim("cid", "0oa1").claim("scp", List.of("trimtab")).claim("groups", List.of("operator"));
+        return new JWTClaimsSet.Builder()
+                .audience("api://trimtab")
+                .subject(subject)
+                .claim("ver", 1)
+                .jwtID("AT.1")
+                .claim("cid", "0oa1")
+                .claim("scp", List.of("trimtab"))
+                .claim("groups", List.of("operator"));
     }
 
     @Test
@@ -107,10 +123,11 @@ class ProviderDialectsTest {
 
     @Test
     void nobodySignsInWithGroupsThatAreUnknownOrOfSomebodyElse() {
-        Map.of(200, "claim sub at UserInfo", 403, "oidc-groups-claim", 503, "the identity provider").forEach((status, reason) -> {
-            provider.answerUserInfoWith(status, "{'sub': '00u2', 'groups': ['administrator']}");
-            assertThatThrownBy(() -> signIn("opaque", oktaIdToken())).hasMessageContaining(reason);
-        });
+        Map.of(200, "claim sub at UserInfo", 403, "oidc-groups-claim", 503, "the identity provider")
+                .forEach((status, reason) -> {
+                    provider.answerUserInfoWith(status, "{'sub': '00u2', 'groups': ['administrator']}");
+                    assertThatThrownBy(() -> signIn("opaque", oktaIdToken())).hasMessageContaining(reason);
+                });
     }
 
     @Test
@@ -133,7 +150,10 @@ class ProviderDialectsTest {
     }
 
     private static JWTClaimsSet.Builder entraProgram() {
-        return entraAccessToken().subject("object").claim("preferred_username", null).claim("roles", List.of("operator"));
+        return entraAccessToken()
+                .subject("object")
+                .claim("preferred_username", null)
+                .claim("roles", List.of("operator"));
     }
 
     @Test
@@ -142,7 +162,8 @@ class ProviderDialectsTest {
 
         assertThat(principal(signed(entraProgram())).groups()).containsExactly("operator");
         assertThat(principal(signed(entraProgram())).isPerson()).isFalse();
-        assertThat(principal(signed(entraAccessToken().claim("scp", "use"))).isPerson()).isTrue();
+        assertThat(principal(signed(entraAccessToken().claim("scp", "use"))).isPerson())
+                .isTrue();
         assertRefused(entraProgram().claim("roles", null), "claim roles");
         assertRefused(entraProgram().audience("wiki"), "claim aud");
         assertRefused(entraIdToken().claim("roles", List.of("operator")), "ID token");
@@ -150,8 +171,10 @@ class ProviderDialectsTest {
 
     @Test
     void entraRefreshesADeviceLoginOnlyWithoutTheSecret() {
-        provider.refuseClient((form, hasSecret) -> form.contains("refresh_token") && (hasSecret || !form.contains(CLIENT))
-                ? "AADSTS700025: Client is public.\\r\\nTrace ID: 1" : "");
+        provider.refuseClient(
+                (form, hasSecret) -> form.contains("refresh_token") && (hasSecret || !form.contains(CLIENT))
+                        ? "AADSTS700025: Client is public.\\r\\nTrace ID: 1"
+                        : "");
         String session = signIn("for-graph", TestProvider.manyGroups(entraIdToken()));
         assertThat(principal(session).groups()).hasSize(200);
 
@@ -170,12 +193,15 @@ class ProviderDialectsTest {
         provider.answerUserInfoWith(401, "{}");
 
         assertThat(principal(signIn(access, entraIdToken())).groups()).isEmpty();
-        assertThatThrownBy(() -> signIn(access, entraIdToken().claim("_claim_names", link))).hasMessageContaining("claim groups");
+        assertThatThrownBy(() -> signIn(access, entraIdToken().claim("_claim_names", link)))
+                .hasMessageContaining("claim groups");
         assertRefused(entraProgram().claim("_claim_names", link), "claim groups");
     }
 
     private static JWTClaimsSet.Builder authentikIdToken() {
-        return user("hashed").claim("acr", "goauthentik.io/providers/oauth2/default").claim("groups", List.of("operator"));
+        return user("hashed")
+                .claim("acr", "goauthentik.io/providers/oauth2/default")
+                .claim("groups", List.of("operator"));
     }
 
     private static JWTClaimsSet.Builder authentikAccessToken() {

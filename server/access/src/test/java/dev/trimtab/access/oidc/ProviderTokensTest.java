@@ -365,30 +365,34 @@ class ProviderTokensTest {
     @Test
     void refusalNamesTheClaimAndTheSetting() {
         Map.of(
-                provider.token(claims -> claims.issuer("other")), "claim iss is 'other', but setting oidc-issuer",
-                provider.token(claims -> claims.audience("wiki")), "claim aud is 'wiki', but setting oidc-audience",
-                provider.token(claims -> claims.subject(null)), "claim sub is missing",
-                provider.token(claims -> claims.expirationTime(Date.from(Instant.EPOCH))), "claim exp is 1970",
-                provider.token(claims -> claims.notBeforeTime(Date.from(START.plusSeconds(60)))), "claim nbf",
-                provider.token(claims -> claims.claim("at_hash", "x")), "claim at_hash",
-                provider.signedWithPublicKeyAsSecret(), "header alg")
+                        provider.token(claims -> claims.issuer("other")),
+                                "claim iss is 'other', but setting oidc-issuer",
+                        provider.token(claims -> claims.audience("wiki")),
+                                "claim aud is 'wiki', but setting oidc-audience",
+                        provider.token(claims -> claims.subject(null)), "claim sub is missing",
+                        provider.token(claims -> claims.expirationTime(Date.from(Instant.EPOCH))), "claim exp is 1970",
+                        provider.token(claims -> claims.notBeforeTime(Date.from(START.plusSeconds(60)))), "claim nbf",
+                        provider.token(claims -> claims.claim("at_hash", "x")), "claim at_hash",
+                        provider.signedWithPublicKeyAsSecret(), "header alg")
                 .forEach((token, reason) -> assertThat(refusal(token).message()).contains(reason));
     }
 
     @Test
     void sessionAsRelease050StoredItIsOfAPersonButNotAtAnotherProvider() throws Exception {
         var session = new Credentials.Bearer("trimtab-session.old");
-        new Table<>(store, "provider-sessions/", Codec.TEXT).put(SessionRecords.key("trimtab-session.old"), """
+        new Table<>(store, "provider-sessions/", Codec.TEXT)
+                .put(SessionRecords.key("trimtab-session.old"), """
                 {"idToken": "%s", "subject": "4711", "refreshToken": "again", "idClaims": {}, "renewal": %d,
-                 "claims": {"iss": "%s", "sub": "4711", "preferred_username": "olga", "groups": ["operator"]}}"""
-                .formatted(provider.idToken(claims -> claims), START.getEpochSecond() + 60, provider.issuer()));
+                 "claims": {"iss": "%s", "sub": "4711", "preferred_username": "olga", "groups": ["operator"]}}""".formatted(
+                                provider.idToken(claims -> claims), START.getEpochSecond() + 60, provider.issuer()));
         CredentialVerifier sessions = connect(provider.issuer()).verifiers().getFirst();
 
         assertThat(sessions.verify(session).orElseThrow().principal()).isEqualTo(olga(true));
         advance(Duration.ofMinutes(2));
         assertThat(sessions.verify(session).orElseThrow().principal()).isEqualTo(olga(true));
         try (var other = new TestProvider(START)) {
-            assertThatThrownBy(() -> connect(other.issuer()).verifiers().getFirst().verify(session))
+            assertThatThrownBy(
+                            () -> connect(other.issuer()).verifiers().getFirst().verify(session))
                     .hasMessageContaining("the session has ended");
         }
     }
@@ -402,6 +406,9 @@ class ProviderTokensTest {
             records.add("key" + i, large);
         }
 
-        assertThat(records.rows("")).extracting(Table.Row::id).contains("key139", "key60").doesNotContain("key0");
+        assertThat(records.rows(""))
+                .extracting(Table.Row::id)
+                .contains("key139", "key60")
+                .doesNotContain("key0");
     }
 }

@@ -98,7 +98,11 @@ public final class TestProvider implements AutoCloseable {
 
     /** As many groups as Entra ID puts into a token: {@code operator}, and 199 object IDs. */
     public static JWTClaimsSet.Builder manyGroups(JWTClaimsSet.Builder claims) {
-        return claims.claim("groups", IntStream.range(0, 200).mapToObj(i -> i == 0 ? "operator" : new UUID(i, i).toString()).toList());
+        return claims.claim(
+                "groups",
+                IntStream.range(0, 200)
+                        .mapToObj(i -> i == 0 ? "operator" : new UUID(i, i).toString())
+                        .toList());
     }
 
     private String tokens() {

@@ -43,7 +43,6 @@ final class LeaderProxy extends ProxyHandler {
     /** Each stream of events and each request that waits for a backend has one. */
     private static final int CONNECTIONS_MAX = 4096;
 
-
     private final ClusterTls tls;
     private final Routing routing;
     private final Map<org.eclipse.jetty.client.Request, NodeAddress> underWay = new ConcurrentHashMap<>();

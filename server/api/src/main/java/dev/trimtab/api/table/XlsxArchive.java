@@ -1,7 +1,5 @@
 package dev.trimtab.api.table;
 
-import com.google.common.io.ByteStreams;
-import dev.trimtab.engine.memory.WorkingMemory;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -72,12 +70,18 @@ final class XlsxArchive {
         ByteBuffer zip = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         return IntStream.rangeClosed(0, bytes.length - ZipEntry.CENHDR)
                 .filter(at -> zip.getInt(at) == ZipEntry.CENSIG)
-                .mapToLong(at -> (long) ZipEntry.CENHDR + zip.getChar(at + ZipEntry.CENNAM) + zip.getChar(at + ZipEntry.CENEXT) + zip.getChar(at + ZipEntry.CENCOM))
+                .mapToLong(at -> (long) ZipEntry.CENHDR
+                        + zip.getChar(at + ZipEntry.CENNAM)
+                        + zip.getChar(at + ZipEntry.CENEXT)
+                        + zip.getChar(at + ZipEntry.CENCOM))
                 .sum();
     }
 
     private static ZipFile zip(byte[] bytes) throws IOException {
-        return ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes)).setIgnoreLocalFileHeader(true).get();
+        return ZipFile.builder()
+                .setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes))
+                .setIgnoreLocalFileHeader(true)
+                .get();
     }
 
     /** Parts that are not read stay, empty: the library would take missing shared strings for empty cells. */
@@ -98,7 +102,9 @@ final class XlsxArchive {
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
                 out.putNextEntry(new ZipEntry(entry.getName()));
                 if (READ_PART.matcher(entry.getName()).matches()) {
-                    XlsxBudget.require(entry.getMethod() <= ZipMethod.ENHANCED_DEFLATED.getCode(), "a compression other than Deflate");
+                    XlsxBudget.require(
+                            entry.getMethod() <= ZipMethod.ENHANCED_DEFLATED.getCode(),
+                            "a compression other than Deflate");
                     try (InputStream in = zip.getInputStream(entry)) {
                         rewrite(in, out, budget);
                     }

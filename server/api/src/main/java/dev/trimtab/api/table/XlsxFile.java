@@ -108,14 +108,19 @@ public final class XlsxFile {
         }
         List<String> cells = cells(row, header.width());
         budget.work(10L * cells.size());
-        budget.keep(WorkingMemory.COPIES * header.columns().keySet().stream().mapToLong(column -> cells.get(column).length()).sum());
+        budget.keep(WorkingMemory.COPIES
+                * header.columns().keySet().stream()
+                        .mapToLong(column -> cells.get(column).length())
+                        .sum());
         header.row(row.getRowNum(), cells);
     }
 
     private List<String> cells(Row row, int atLeast) {
         return IntStream.range(0, Math.max(atLeast, Math.min(row.getCellCount(), Header.COLUMNS_MAX + 1)))
-                .mapToObj(column ->
-                        row.getOptionalCell(column).map(XlsxCells::text).map(budget::shown).orElse(""))
+                .mapToObj(column -> row.getOptionalCell(column)
+                        .map(XlsxCells::text)
+                        .map(budget::shown)
+                        .orElse(""))
                 .toList();
     }
 }

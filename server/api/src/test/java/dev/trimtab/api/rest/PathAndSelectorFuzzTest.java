@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,9 +10,6 @@ import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
 import dev.trimtab.testing.Fuzzer;
 import dev.trimtab.testing.Scale;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,9 +18,11 @@ import org.junit.jupiter.api.Test;
 public class PathAndSelectorFuzzTest {
     @Test
     void eachInputIsReadOrRefused() throws Exception {
-        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(20_000, 1_000_000)).run(
-                "/m:a/b[k=v][l=x\\]\\n\\U0001F600]/*/...", "a/eth0%2F1%20%C3%A4/",
-                "site=a,role in (leaf, \"x \\\"y\"),!spare,rack!=1,tier notin (2)");
+        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(20_000, 1_000_000))
+                .run(
+                        "/m:a/b[k=v][l=x\\]\\n\\U0001F600]/*/...",
+                        "a/eth0%2F1%20%C3%A4/",
+                        "site=a,role in (leaf, \"x \\\"y\"),!spare,rack!=1,tier notin (2)");
     }
 
     public static void fuzzerTestOneInput(byte[] input) {

@@ -10,7 +10,6 @@ import dev.trimtab.testing.Fuzzer;
 import dev.trimtab.testing.Scale;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +25,13 @@ public class WorkbookFuzzTest {
                 <row><c><f t="shared" si="0" ref="A2:A3">B2+$C$1</f><v>1</v></c></row><row><c><f t="shared" si="0"/><v/></c></row>
                 <row><c t="b"><f t="array" ref="A4:B5">1</f><v>1</v></c><c t="d"><v>2026-01-01</v></c></row>""";
         String numbers = "<row><c s='0'><v>45000</v></c><c s='0'><v>1.5E-3</v></c></row>||";
-        new Fuzzer(getClass(), "dev.trimtab.api.table.**:org.dhatim.**", Scale.of(3000, 100_000)).run(List.of(
-                texts.getBytes(UTF_8), formulas.getBytes(UTF_8), (numbers + "yyyy-mm-dd").getBytes(UTF_8),
-                (numbers + "\"1-\"00#").getBytes(UTF_8), pack(texts.getBytes(UTF_8))));
+        new Fuzzer(getClass(), "dev.trimtab.api.table.**:org.dhatim.**", Scale.of(3000, 100_000))
+                .run(List.of(
+                        texts.getBytes(UTF_8),
+                        formulas.getBytes(UTF_8),
+                        (numbers + "yyyy-mm-dd").getBytes(UTF_8),
+                        (numbers + "\"1-\"00#").getBytes(UTF_8),
+                        pack(texts.getBytes(UTF_8))));
     }
 
     private static byte[] pack(byte[] input) throws IOException {

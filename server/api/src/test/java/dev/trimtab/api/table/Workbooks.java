@@ -30,7 +30,9 @@ final class Workbooks {
         parts.put("xl/_rels/workbook.xml.rels", "<Relationship Id='1' Target='sheet.xml'/>");
         parts.put("xl/sheet.xml", "<sheetData><row r='1'><c t='s'><v>0</v></c></row>" + rows + "</sheetData>");
         parts.put("xl/strings.xml", "<sst><si><t>name</t></si>" + strings + "</sst>");
-        parts.put("xl/styles.xml", "<s><numFmt numFmtId='99' formatCode='" + format + "'/><cellXfs><xf numFmtId='99'/></cellXfs></s>");
+        parts.put(
+                "xl/styles.xml",
+                "<s><numFmt numFmtId='99' formatCode='" + format + "'/><cellXfs><xf numFmtId='99'/></cellXfs></s>");
         return parts;
     }
 

@@ -16,13 +16,15 @@ class XlsxBoundsTest {
     private static final String FIRST_STRING = "<row><c t='s'><v>1</v></c></row>";
 
     private static void assertRefused(String rows, String strings, String reason) {
-        assertThatThrownBy(() -> Workbooks.read(Workbooks.pack(Workbooks.parts(rows, strings, "")))).hasMessageContaining(reason);
+        assertThatThrownBy(() -> Workbooks.read(Workbooks.pack(Workbooks.parts(rows, strings, ""))))
+                .hasMessageContaining(reason);
     }
 
     @Test
     void longestCellAndWidestRowOfExcelAreReadBesidePartsThatAreNoXml() throws IOException {
         var parts = Workbooks.parts(FIRST_STRING + "<row><c r='XFD3'/></row>", "<si><t>" + LONGEST + "</t></si>", "");
-        parts.putAll(Map.of("xl/media/image1.png", "PNG", "xl/drawings/drawing1.vml", "<xml><br></xml>", "docProps/app.xml", ""));
+        parts.putAll(Map.of(
+                "xl/media/image1.png", "PNG", "xl/drawings/drawing1.vml", "<xml><br></xml>", "docProps/app.xml", ""));
 
         assertThat(Workbooks.read(Workbooks.pack(parts))).containsExactly(LONGEST);
     }
@@ -33,7 +35,10 @@ class XlsxBoundsTest {
 
         assertRefused("<row><c t='inlineStr'><is><t>" + huge + "</t></is></c></row>", "", "a cell, a row or a tag");
         assertRefused("<row a='" + huge + "'/>", "", "a cell, a row or a tag");
-        assertRefused(FIRST_STRING, "<si>" + ("<t><![CDATA[" + LONGEST + "]]></t>").repeat(99) + "</si>", "a cell, a row or a tag");
+        assertRefused(
+                FIRST_STRING,
+                "<si>" + ("<t><![CDATA[" + LONGEST + "]]></t>").repeat(99) + "</si>",
+                "a cell, a row or a tag");
         assertRefused(FIRST_STRING.repeat(3000), "<si><t>" + LONGEST + "</t></si>", "characters in all");
     }
 
@@ -42,10 +47,15 @@ class XlsxBoundsTest {
         assertRefused("<row><c r='AAAAA2'/></row>", "", "columns");
         assertRefused("<row><c t='s'><v>2000000</v></c></row>", "", "shared string");
         assertRefused("<row><c t='s'><c><v>2000000</v></c></c></row>", "", "damaged");
-        assertRefused("<row><c><f t='shared' si='0' ref='A2:A3'>" + LONGEST + "</f></c>" + "<c><f t='shared' si='0'/></c>".repeat(200) + "</row>", "", "formulas");
+        assertRefused(
+                "<row><c><f t='shared' si='0' ref='A2:A3'>" + LONGEST + "</f></c>"
+                        + "<c><f t='shared' si='0'/></c>".repeat(200) + "</row>",
+                "",
+                "formulas");
         assertRefused("<row><c><f t='array' ref='A2:A3'>1</f></c></row>".repeat(70_000), "", "formulas");
         assertRefused("<a>".repeat(200) + "</a>".repeat(200), "", "levels");
-        assertRefused(IntStream.range(0, 30_000).mapToObj(i -> "<a" + i + "/>").collect(Collectors.joining()), "", "names");
+        assertRefused(
+                IntStream.range(0, 30_000).mapToObj(i -> "<a" + i + "/>").collect(Collectors.joining()), "", "names");
     }
 
     @Test
@@ -58,7 +68,8 @@ class XlsxBoundsTest {
 
     @Test
     void requestPaysForEachStringAndEachUseOfIt() throws IOException {
-        byte[] workbook = Workbooks.pack(Workbooks.parts(FIRST_STRING.repeat(100), "<si><t>" + LONGEST + "</t></si>" + "<si/>".repeat(100_000), ""));
+        byte[] workbook = Workbooks.pack(Workbooks.parts(
+                FIRST_STRING.repeat(100), "<si><t>" + LONGEST + "</t></si>" + "<si/>".repeat(100_000), ""));
         var needed = new LongAccumulator(Math::max, 0);
         WorkingMemory memory = needed::accumulate;
 

@@ -673,7 +673,8 @@ final class RefusalsTest {
         Answer request = RawHttp.send(rest, "GET / HTTP/1.1\r\nHost: x\r\nHost: y\r\n\r\n");
         Answer header = RawHttp.send(
                 rest, "GET / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nX: " + "x".repeat(34_000) + "\r\n\r\n");
-        Answer url = RawHttp.send(rest, "GET /" + "x".repeat(9000) + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+        Answer url =
+                RawHttp.send(rest, "GET /" + "x".repeat(9000) + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
 
         assertThat(request.status()).isEqualTo(400);
         assertThat(request.problem()).isEqualTo("malformed");

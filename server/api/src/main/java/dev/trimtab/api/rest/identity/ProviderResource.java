@@ -117,7 +117,10 @@ public final class ProviderResource {
         if (ctx.cookie(COOKIE) == null) {
             return "the browser came back without the cookie of its sign-in; check setting rest-url";
         }
-        String said = Stream.of("error", "error_description").map(ctx::queryParam).filter(Objects::nonNull).collect(Collectors.joining(": "));
+        String said = Stream.of("error", "error_description")
+                .map(ctx::queryParam)
+                .filter(Objects::nonNull)
+                .collect(Collectors.joining(": "));
         return ("the browser came back without a code. " + said.replaceAll("[^ -~]", " ")).strip();
     }
 

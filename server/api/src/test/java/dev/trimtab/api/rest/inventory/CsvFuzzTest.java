@@ -1,18 +1,13 @@
 package dev.trimtab.api.rest.inventory;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.api.table.XlsxFile;
 import dev.trimtab.core.target.SystemModel;
 import dev.trimtab.core.target.catalog.TargetOperations;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.testing.Fuzzer;
 import dev.trimtab.testing.Scale;
-import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,14 +15,17 @@ import org.junit.jupiter.api.Test;
 /** CSV, as a file of devices. */
 @Tag("integration")
 public class CsvFuzzTest {
-    private static final TargetFields FIELDS = new TargetFields(SystemModel.load().root().descendant(TargetOperations.list()).orElseThrow());
+    private static final TargetFields FIELDS = new TargetFields(
+            SystemModel.load().root().descendant(TargetOperations.list()).orElseThrow());
 
     @Test
     void eachInputIsReadOrRefused() throws Exception {
-        new Fuzzer(getClass(), "dev.trimtab.api.**:de.siegmar.**", Scale.of(3000, 200_000)).run(
-                "Name,IP Address,Port,Tags,label:site\nleaf-1,192.0.2.1/24,830,\"a, b\",x\n",
-                "\ufeffDevices\r\n\r\nhostname;address;model\r\n# spare\r\n\"Leaf \"\"2\"\"\";2001:db8::1;m\r\n",
-                "# name address\nleaf-3 leaf.example.org\n", "name\taddress\n#REF!\t\n");
+        new Fuzzer(getClass(), "dev.trimtab.api.**:de.siegmar.**", Scale.of(3000, 200_000))
+                .run(
+                        "Name,IP Address,Port,Tags,label:site\nleaf-1,192.0.2.1/24,830,\"a, b\",x\n",
+                        "\ufeffDevices\r\n\r\nhostname;address;model\r\n# spare\r\n\"Leaf \"\"2\"\"\";2001:db8::1;m\r\n",
+                        "# name address\nleaf-3 leaf.example.org\n",
+                        "name\taddress\n#REF!\t\n");
     }
 
     public static void fuzzerTestOneInput(byte[] input) {

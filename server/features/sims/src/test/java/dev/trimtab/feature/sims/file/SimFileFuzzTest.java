@@ -1,15 +1,11 @@
 package dev.trimtab.feature.sims.file;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.testing.Fuzzer;
 import dev.trimtab.testing.Scale;
-import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,11 +16,14 @@ public class SimFileFuzzTest {
     @Test
     void eachInputIsReadOrRefused() throws Exception {
         String key = "00112233445566778899aabbccddeeff";
-        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(5000, 300_000)).run(
-                "IMSI;ICCID;Ki;MSISDN;SQN;Status\n001010000000001;8988211000000000001F;" + key + ";+49 1;0x20;active\n1.01E+12;;;;;\n",
-                "*HEADER\nQuantity: 1\nTransport_key: 1\nvar_Out: ICCID/IMSI/KI\n988812010000000000F1 080910100000000010 " + key,
-                "# cards\nue1,mil,001010000000001," + key + ",opc," + key + ",8000,000000001234,7,dynamic\n",
-                """
+        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(5000, 300_000))
+                .run(
+                        "IMSI;ICCID;Ki;MSISDN;SQN;Status\n001010000000001;8988211000000000001F;" + key
+                                + ";+49 1;0x20;active\n1.01E+12;;;;;\n",
+                        "*HEADER\nQuantity: 1\nTransport_key: 1\nvar_Out: ICCID/IMSI/KI\n988812010000000000F1 080910100000000010 "
+                                + key,
+                        "# cards\nue1,mil,001010000000001," + key + ",opc," + key + ",8000,000000001234,7,dynamic\n",
+                        """
                 [{"imsi": "001010000000001", "msisdn": ["1"], "subscriber_status": 1,
                   "security": {"k": "%s", "op": null, "sqn": {"$numberLong": "97"}}}]""".formatted(key));
     }

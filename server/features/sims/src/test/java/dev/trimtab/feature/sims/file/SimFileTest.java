@@ -389,7 +389,8 @@ final class SimFileTest {
         var needed = new LongAccumulator(Math::max, 0);
         WorkingMemory memory = needed::accumulate;
 
-        SimFile file = memory.charging(() -> read("IMSI,Description\n" + "001010000000001,\n".repeat(2000) + "001010000000002," + "x".repeat(40_000)));
+        SimFile file = memory.charging(() -> read(
+                "IMSI,Description\n" + "001010000000001,\n".repeat(2000) + "001010000000002," + "x".repeat(40_000)));
 
         assertThat(needed.get()).isEqualTo(8_000_000);
         assertThat(file.cards()).hasSize(2000);

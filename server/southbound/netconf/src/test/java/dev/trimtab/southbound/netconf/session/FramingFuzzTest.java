@@ -1,11 +1,7 @@
 package dev.trimtab.southbound.netconf.session;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.southbound.netconf.xml.XmlDecoder;
 import dev.trimtab.southbound.netconf.xml.XmlReader;
 import dev.trimtab.testing.Fuzzer;
@@ -14,7 +10,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,10 +18,11 @@ import org.junit.jupiter.api.Test;
 public class FramingFuzzTest {
     @Test
     void eachInputIsReadOrRefused() throws Exception {
-        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(10_000, 500_000)).run(
-                "<?xml version=\"1.0\" encoding=\"UTF-8\"?><a xmlns:x=\"urn:x\" id=\"1\"><x:b>ä&lt;&#1;<![CDATA[]]]]></x:b></a>]]>]]>",
-                "<!DOCTYPE a [<!ENTITY b \"c\">]><a>&b;</a>]]>]]>",
-                "\n#3\n<a>\n#4\n</a>\n##\n\n#4294967295\n<");
+        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(10_000, 500_000))
+                .run(
+                        "<?xml version=\"1.0\" encoding=\"UTF-8\"?><a xmlns:x=\"urn:x\" id=\"1\"><x:b>ä&lt;&#1;<![CDATA[]]]]></x:b></a>]]>]]>",
+                        "<!DOCTYPE a [<!ENTITY b \"c\">]><a>&b;</a>]]>]]>",
+                        "\n#3\n<a>\n#4\n</a>\n##\n\n#4294967295\n<");
     }
 
     public static void fuzzerTestOneInput(byte[] input) {
