@@ -86,6 +86,7 @@ public record Fuzzer(Class<?> target, String guides, int runs) {
                 "-seed_inputs=" + samples,
                 "-runs=" + runs,
                 "-max_len=8192",
+                "-len_control=0",
                 "-timeout=120");
     }
 }

@@ -1,6 +1,7 @@
 package dev.trimtab.api.table;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.base.Throwables;
 import com.google.common.collect.Lists;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
@@ -54,9 +55,15 @@ public final class CsvFile {
                         && !row.getField(0).isBlank();
                 header.row(line, isComment ? List.of() : row.getFields());
             }
-        } catch (CsvParseException | IOException _) {
+        } catch (CsvParseException | IOException e) {
+            boolean isTooLarge =
+                    String.valueOf(Throwables.getRootCause(e).getMessage()).contains("surpassed the maximum");
             file.faults()
-                    .add(line + 1, "a quotation mark in or below this line is not closed, or stands inside a value");
+                    .add(
+                            line + 1,
+                            isTooLarge
+                                    ? "a row in or below this line has too many values or characters"
+                                    : "a quotation mark in or below this line is not closed, or stands inside a value");
         }
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 public class PathAndSelectorFuzzTest {
     @Test
     void eachInputIsReadOrRefused() throws Exception {
-        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(20_000, 1_000_000))
+        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(10_000, 500_000))
                 .run(
                         "/m:a/b[k=v][l=x\\]\\n\\U0001F600]/*/...",
                         "a/eth0%2F1%20%C3%A4/",

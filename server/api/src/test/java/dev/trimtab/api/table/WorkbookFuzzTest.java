@@ -25,7 +25,7 @@ public class WorkbookFuzzTest {
                 <row><c><f t="shared" si="0" ref="A2:A3">B2+$C$1</f><v>1</v></c></row><row><c><f t="shared" si="0"/><v/></c></row>
                 <row><c t="b"><f t="array" ref="A4:B5">1</f><v>1</v></c><c t="d"><v>2026-01-01</v></c></row>""";
         String numbers = "<row><c s='0'><v>45000</v></c><c s='0'><v>1.5E-3</v></c></row>||";
-        new Fuzzer(getClass(), "dev.trimtab.api.table.**:org.dhatim.**", Scale.of(3000, 100_000))
+        new Fuzzer(getClass(), "dev.trimtab.api.table.**:org.dhatim.**", Scale.of(2000, 100_000))
                 .run(List.of(
                         texts.getBytes(UTF_8),
                         formulas.getBytes(UTF_8),

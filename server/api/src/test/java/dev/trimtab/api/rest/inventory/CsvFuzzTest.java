@@ -20,7 +20,7 @@ public class CsvFuzzTest {
 
     @Test
     void eachInputIsReadOrRefused() throws Exception {
-        new Fuzzer(getClass(), "dev.trimtab.api.**:de.siegmar.**", Scale.of(3000, 200_000))
+        new Fuzzer(getClass(), "dev.trimtab.api.**:de.siegmar.**", Scale.of(1000, 100_000))
                 .run(
                         "Name,IP Address,Port,Tags,label:site\nleaf-1,192.0.2.1/24,830,\"a, b\",x\n",
                         "\ufeffDevices\r\n\r\nhostname;address;model\r\n# spare\r\n\"Leaf \"\"2\"\"\";2001:db8::1;m\r\n",

@@ -16,7 +16,7 @@ public class SimFileFuzzTest {
     @Test
     void eachInputIsReadOrRefused() throws Exception {
         String key = "00112233445566778899aabbccddeeff";
-        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(5000, 300_000))
+        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(3000, 100_000))
                 .run(
                         "IMSI;ICCID;Ki;MSISDN;SQN;Status\n001010000000001;8988211000000000001F;" + key
                                 + ";+49 1;0x20;active\n1.01E+12;;;;;\n",

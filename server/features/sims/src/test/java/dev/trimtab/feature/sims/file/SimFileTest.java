@@ -396,4 +396,12 @@ final class SimFileTest {
         assertThat(file.cards()).hasSize(2000);
         assertThat(file.faults().count()).isOne();
     }
+
+    @Test
+    void rowOfVeryManyValuesIsNotBlamedOnAQuotationMark() {
+        SimFile file = read("IMSI,Description\n001010000000001" + ",".repeat(20_000));
+
+        assertThat(file.faults().refusal(TargetId.SYSTEM, Path.ROOT).failure().toString())
+                .contains("too many values");
+    }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.MissingResourceException;
 import java.util.Objects;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -39,7 +40,7 @@ public final class XmlReader {
         }
         try {
             return new XmlReader(factory.createXMLStreamReader(new StringReader(text)), elementsMax).document();
-        } catch (XMLStreamException e) {
+        } catch (XMLStreamException | MissingResourceException e) { // the JDK lacks the text for one error in a DTD
             throw new MalformedXmlException(
                     "the reply is not well-formed XML: "
                             + String.valueOf(e.getMessage()).replace('\n', ' '),

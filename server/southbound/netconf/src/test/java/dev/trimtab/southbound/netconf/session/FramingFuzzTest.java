@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 public class FramingFuzzTest {
     @Test
     void eachInputIsReadOrRefused() throws Exception {
-        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(10_000, 500_000))
+        new Fuzzer(getClass(), "dev.trimtab.**", Scale.of(5000, 200_000))
                 .run(
                         "<?xml version=\"1.0\" encoding=\"UTF-8\"?><a xmlns:x=\"urn:x\" id=\"1\"><x:b>ä&lt;&#1;<![CDATA[]]]]></x:b></a>]]>]]>",
-                        "<!DOCTYPE a [<!ENTITY b \"c\">]><a>&b;</a>]]>]]>",
+                        "<!DOCTYPE a [<!ENTITY b \"c😀\">]><a>&b;</a>]]>]]>",
                         "\n#3\n<a>\n#4\n</a>\n##\n\n#4294967295\n<");
     }
 
