@@ -155,14 +155,17 @@ final class RunningServer implements AutoCloseable {
      */
     Answer sendWith(String authorization, String method, String path, String body, String... headers) {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.restPort() + path))
-                .header("Authorization", authorization)
                 .method(method, BodyPublishers.ofString(body.replace('\'', '"')));
+        if (!authorization.isEmpty()) {
+            request.header("Authorization", authorization);
+        }
         if (headers.length > 0) {
             request.headers(headers);
         }
         try {
             var response = client.send(request.build(), BodyHandlers.ofString());
-            return new Answer(response.statusCode(), JSON.readTree(response.body()), response.headers());
+            String json = response.statusCode() == 302 ? "" : response.body();
+            return new Answer(response.statusCode(), JSON.readTree(json), response.headers());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

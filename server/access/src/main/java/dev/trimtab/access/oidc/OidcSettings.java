@@ -13,22 +13,25 @@ import javax.net.ssl.SSLContext;
  * @param audience what a token must be for; {@code oidc-audience}, default {@code trimtab}
  * @param client the server's own name at the provider; {@code oidc-client}, default {@code trimtab}
  * @param clientSecret a file with the secret of that client; {@code oidc-client-secret}, default none
- * @param groupsClaim the claim that holds the groups; {@code oidc-groups-claim}, default {@code groups}
+ * @param groupsClaims the claims that hold the groups; {@code oidc-groups-claim}, default {@code groups}
  * @param nameClaim the claim that holds the name of the user; {@code oidc-name-claim}, default {@code preferred_username}
  * @param tls trusts the authorities that may have signed the provider's certificate; {@code oidc-authorities}, default
  *     those that Java trusts
  * @param scopes what the server asks for when somebody signs in; {@code oidc-scopes}, default {@code openid profile}
+ * @param personClaim marks the access tokens of people; {@code oidc-person-claim}, without it all are those of programs
  */
 public record OidcSettings(
         URI issuer,
         String audience,
         String client,
         Optional<Path> clientSecret,
-        String groupsClaim,
+        List<String> groupsClaims,
         String nameClaim,
         Optional<SSLContext> tls,
-        List<String> scopes) {
+        List<String> scopes,
+        Optional<PersonClaim> personClaim) {
     public OidcSettings {
+        groupsClaims = List.copyOf(groupsClaims);
         scopes = List.copyOf(scopes);
     }
 }
