@@ -88,9 +88,9 @@ final class ModelUpdate {
     }
 
     /** The values of a leaf-list in the model's entry. */
-    private static Stream<JsonNode> setting(ApiClient api, ModelDto model, String name) {
+    static Stream<JsonNode> setting(ApiClient api, ModelDto model, String name) {
         var path = new ConfigPath(
-                "/system/models/model[name=" + model.name() + "][version=" + model.version() + "]/" + name);
+                entry(model) + "/" + name);
         try {
             return Call.at(TargetsApi.GET_DATA, "system", path).json(api).valueStream();
         } catch (RefusedException e) {
@@ -100,4 +100,6 @@ final class ModelUpdate {
             return Stream.empty();
         }
     }
+
+static String entry(ModelDto model) { return "/system/models/model[name=" + model.name() + "][version=" + model.version() + "]"; }
 }

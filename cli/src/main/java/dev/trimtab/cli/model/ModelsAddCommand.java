@@ -111,6 +111,12 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "refuses a model with faults; the default with files")
     private boolean strict;
 
+@Option(names = "--secret", paramLabel = "PATH", description = ModelSecrets.SECRET)
+private List<String> secretPaths = List.of();
+
+@Option(names = "--public", paramLabel = "PATH", description = ModelSecrets.PUBLIC)
+private List<String> publicPaths = List.of();
+
     @Option(
             names = "--jar",
             paramLabel = "NAME",
@@ -182,7 +188,9 @@ final class ModelsAddCommand implements Callable<Integer> {
         if (!preferred.isEmpty()) {
             preferred.forEach(body.putArray("preferred-module")::add);
         }
-        body.remove("quirk");
+        if (!secretPaths.isEmpty()) { secretPaths.stream().distinct().forEach(body.putArray("secret-path")::add); }
+if (!publicPaths.isEmpty()) { publicPaths.stream().distinct().forEach(body.putArray("public-path")::add); }
+body.remove("quirk");
         Stream.concat(quirks.stream(), isLenient ? Stream.of(LENIENT) : Stream.empty())
                 .distinct()
                 .forEach(quirk -> body.withArrayProperty("quirk").add(quirk));

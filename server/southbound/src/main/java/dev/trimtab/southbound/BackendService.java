@@ -1,5 +1,6 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.engine.json.SecretKeys;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
@@ -170,7 +171,7 @@ public final class BackendService {
         }
         return awaited.results().stream()
                 .findFirst()
-                .map(result -> target.visibility().seesAllOf(Path.ROOT) ? result : result.saying(""))
+                .map(result -> target.isWhole() ? result.saying(now.masked(result.message())) : result.saying(""))
                 .orElse(new TargetResult(
                         now.target(), now.transaction(), now.revision(), TargetResult.Status.PENDING, now.time(), ""));
     }
@@ -209,12 +210,12 @@ public final class BackendService {
                             new BackendId(target, BackendId.DEFAULT),
                             "the backend is new, so it is not known what this overwrites there; add the target by itself first"));
         }
-        boolean seesAll = backends.drives(target)
-                && reads.find(principal, Action.READ, target)
-                        .filter(visible -> visible.visibility().isUniform())
-                        .isPresent();
-        return seesAll && !(change.edits().isEmpty() && change.ownedLists().isEmpty())
-                ? backends.previews(target, isUndo && !change.lineage().isUndo() ? change.with(Lineage.UNDO) : change)
+        VisibleTarget whole = backends.drives(target) ? reads.find(principal, Action.READ, target).filter(visible -> visible.visibility().isUniform()).orElse(null) : null;
+if (whole != null && change.edits().stream().anyMatch(edit -> VisibleEdits.isPlaceholder(whole.model(), edit))) {
+ return List.of(BackendPreview.unknown(BackendId.of(target), "the change has secrets that you may not see"));
+}
+return whole != null && !(change.edits().isEmpty() && change.ownedLists().isEmpty())
+                ? backends.previews(target, isUndo && !change.lineage().isUndo() ? change.with(Lineage.UNDO) : change).stream().map(one -> new BackendPreview(one.backend(), one.system(), one.outcome(), whole.view().snapshot().masked(one.text()))).toList()
                 : List.of();
     }
 
@@ -264,13 +265,13 @@ public final class BackendService {
                     return new VisibleDrift(
                             one.backend(),
                             one.drift().map(Drift::checked),
-                            visibility.seesAllOf(Path.ROOT) ? one.reason() : "",
+                            visible.isWhole() ? visible.view().snapshot().masked(one.reason()) : "",
                             Stream.concat(
-                                            VisibleEdits.of(visible.model(), found.edits(), visibility).stream(),
+                                            VisibleEdits.told(visible.model(), found.edits(), visibility).stream(),
                                             found.unfit().stream().filter(edit -> isShown(visible, edit)))
                                     .toList(),
                             found.count() > found.edits().size() + found.unfit().size(),
-                            VisibleEdits.of(visible.model(), found.additions(), visibility),
+                            VisibleEdits.told(visible.model(), found.additions(), visibility),
                             found.unknown().stream().filter(visibility::visible).toList());
                 })
                 .toList();
@@ -279,7 +280,7 @@ public final class BackendService {
     /** A value that does not fit the model can be neither cut nor masked. */
     private static boolean isShown(VisibleTarget visible, Edit unfit) {
         SchemaNode node = PathResolver.resolve(visible.model(), unfit.path()).schema();
-        return visible.visibility().seesAllOf(Path.ROOT)
+        return visible.isWhole() && visible.visibility().visible(unfit.path())
                 && (!node.hasSecrets() || ReportedDrift.isDescription(unfit, node));
     }
 
@@ -374,7 +375,7 @@ public final class BackendService {
                 Map.of(target, visible.revision()),
                 "taken over from the backend",
                 joined(
-                        drift.notAdopted(edits),
+                        visible.view().snapshot().masked(drift.notAdopted(edits)),
                         isOnly ? "" : "only the backend " + source.backend() + " is adopted, and others differ too"),
                 Map.of(target, Lineage.importFrom(source.backend())));
     }
@@ -390,13 +391,17 @@ public final class BackendService {
     /** For those who may read and change all of the target: no reader's rules have judged what a backend has. */
     public ImportPreview previewImport(Principal principal, TargetId target, String backend) {
         VisibleTarget visible = requireChangeOfAll(principal, target);
-        if (!visible.visibility().seesAllOf(Path.ROOT)) {
+        if (!visible.isWhole()) {
             throw new Failure.Denied(principal.subject() + " may not read all of target " + target).asException();
         }
         DeviceConfiguration found = read(visible, backend);
         return new ImportPreview(
-                found.seen(visible.model(), visible.visibility()), found.foreign(), deleted(found, visible));
-    }
+                found.seen(visible.model(), visible.visibility()), found.foreign().stream().map(one -> masked(visible.model().root(), one)).toList(), deleted(found, visible)); }
+
+private static Violation masked(SchemaNode root, Violation foreign) {
+ boolean isSecret = SecretKeys.areIn(root, foreign.path()) || root.descendant(foreign.path()).filter(SchemaNode::hasMarks).isPresent();
+ return new Violation(SecretKeys.masked(root, foreign.path()), foreign.rule(), isSecret ? null : foreign.value(), SecretKeys.masked(root, foreign.message()), foreign.appTag());
+}
 
     /**
      * Makes all that a backend has the target's configuration.

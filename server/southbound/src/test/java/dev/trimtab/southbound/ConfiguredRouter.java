@@ -1,5 +1,7 @@
 package dev.trimtab.southbound;
 
+import dev.trimtab.engine.schema.SecretPaths;
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -101,7 +103,10 @@ final class ConfiguredRouter implements AutoCloseable {
         return next;
     }
 
-    static String json(String text) {
+    /** Makes paths secret until the router is closed. */
+void mark(String... paths) { MODELS.require(new ModelId("net", "1.0.0")).model().mark(new SecretPaths(Optional.empty(), Set.of(paths), Set.of())); }
+
+static String json(String text) {
         return text.replace('\'', '"');
     }
 
@@ -218,5 +223,6 @@ final class ConfiguredRouter implements AutoCloseable {
     public void close() {
         southbound.close();
         server.close();
+mark();
     }
 }

@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
@@ -93,7 +94,7 @@ final class Outcomes {
                 && change.isOnlyRendered()
                 && parts.reads()
                         .find(reader, Action.READ, answer.target())
-                        .filter(target -> target.visibility().seesAllOf(Path.ROOT))
+                        .filter(VisibleTarget::isWhole)
                         .isEmpty();
         return isHidden ? "the reason is shown to those who may read all of the target" : answer.message();
     }

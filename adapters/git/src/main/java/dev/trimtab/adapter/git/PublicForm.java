@@ -30,7 +30,7 @@ final class PublicForm {
     static void add(SchemaNode member, JsonNode parent, ObjectNode into) {
         String name = name(member);
         JsonNode value = parent.get(name);
-        if (value == null || member.isSecret()) {
+        if (value == null || member.isSecret() || member.isSecretList()) {
             return;
         }
         boolean isAligned =

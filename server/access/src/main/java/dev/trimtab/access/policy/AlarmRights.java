@@ -31,7 +31,7 @@ public record AlarmRights(Authorizer authorizer, Principal principal) {
     public boolean mayRead(Resource resource) {
         PolicyDecision decision = authorizer.decide(principal, Action.READ, resource.target());
         if (decision.isEverything() || !decision.allowsAnything()) {
-            return decision.isEverything();
+            return decision.isEverything() && decision.masked(resource.place()).equals(resource.place());
         }
         Access access = decision.access(resource.path());
         return resource.target().equals(TargetId.SYSTEM) ? access == Access.ALL : access != Access.NONE;

@@ -176,7 +176,7 @@ final class AdminService extends AdminGrpc.AdminImplBase {
                 answer,
                 request.getComment(),
                 request.getDryRun(),
-                () -> ModelOperations.add(ModelMessages.settings(request)));
+                () -> ModelOperations.add(kernel.models(), ModelMessages.settings(request)));
     }
 
     @Override

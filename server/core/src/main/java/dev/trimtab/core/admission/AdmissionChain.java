@@ -1,5 +1,6 @@
 package dev.trimtab.core.admission;
 
+import dev.trimtab.model.TargetId;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
@@ -67,7 +68,10 @@ public final class AdmissionChain {
         return all;
     }
 
-    private List<RulePaths> rules(@Nullable NormalizedNode system) {
+    /** As {@link AdmissionCheck#copiesOf}, for all checks. */
+public List<String> copiesOf(List<TargetId> some) { return checks.stream().flatMap(check -> check.copiesOf(some).stream()).toList(); }
+
+private List<RulePaths> rules(@Nullable NormalizedNode system) {
         return checks.stream().flatMap(check -> check.rules(system).stream()).toList();
     }
 

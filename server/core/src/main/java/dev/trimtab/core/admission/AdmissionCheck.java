@@ -1,5 +1,6 @@
 package dev.trimtab.core.admission;
 
+import dev.trimtab.model.TargetId;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
@@ -40,6 +41,9 @@ public interface AdmissionCheck {
         return Map.of();
     }
 
-    /** Called on the caller's thread when its denial has refused a command that was no dry run. */
+    /** Where its feature has put the values of these targets outside the store: a sentence for each place. */
+default List<String> copiesOf(List<TargetId> targets) { return List.of(); }
+
+/** Called on the caller's thread when its denial has refused a command that was no dry run. */
     default void denied(Failure failure) {}
 }

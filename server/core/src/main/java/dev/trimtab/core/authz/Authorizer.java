@@ -40,7 +40,7 @@ public interface Authorizer {
             return decision.visibility(PolicyDecision.NOTHING);
         }
         Visibility byRights = decision.visibility(root.hasSecrets() ? secrets.get() : PolicyDecision.EVERYTHING);
-        return root.hasWriteOnly() ? new WithoutWriteOnly(byRights, root) : byRights;
+        return (root.hasWriteOnly() ? new WithoutWriteOnly(byRights, root) : byRights).in(root);
     }
 
     /** Decides on a node that has the rights of another resource, in place of its own. Empty for every other node. */

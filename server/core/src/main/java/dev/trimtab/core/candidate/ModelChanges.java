@@ -1,5 +1,9 @@
 package dev.trimtab.core.candidate;
 
+import java.util.ArrayList;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.MarkedSecrets;
+import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.catalog.ModelBounds;
@@ -34,7 +38,9 @@ public final class ModelChanges {
     private final List<Violation> violations;
     private final Map<ModelId, Optional<Added>> changed = new TreeMap<>(Comparator.comparing(ModelId::toString));
 
-    private record Added(ServedModel served, ModelSettings settings) {}
+    private final List<String> notices = new ArrayList<>();
+
+private record Added(ServedModel served, ModelSettings settings) {}
 
     /**
      * No changes yet.
@@ -86,14 +92,26 @@ public final class ModelChanges {
         if (present.isPresent() && !present.get().description().equals(description)) {
             refuse(id, "what makes a model is fixed once it is added; add another version");
         } else if (present.isPresent()) {
-            changed.put(id, Optional.of(new Added(models.require(id), settings)));
+            ServedModel served = models.require(id);
+add(served, settings, served.model().root().marks());
         } else if (models.isBuiltIn(id)) {
             refuse(id, "the model is built in; add another version");
         } else if (isWithinBounds(description)) {
             answers.find(new LoadModel(description, new LoadChecks(bounds.nodesMax(), true)))
-                    .ifPresent(served -> changed.put(id, Optional.of(new Added(served, settings))));
-        }
-    }
+                    .ifPresent(served -> {
+served.model().mark(settings.secrets()); // only this candidate has it so far
+add(served, settings, MarkedSecrets.NONE); }); } }
+
+private void add(ServedModel served, ModelSettings settings, MarkedSecrets before) {
+ LoadedModel model = served.model();
+ var marking = new Marking(model, models.secrets(model.id()), before, model.secretsOf(settings.secrets()));
+ marking.violations(models.all().stream().map(ServedModel::model).filter(other -> other.id().name().equals(model.id().name())).toList()).forEach(violations::add);
+ marking.notices().forEach(notices::add);
+ changed.put(model.id(), Optional.of(new Added(served, settings)));
+}
+
+/** Adds what becomes secret, or readable. */
+Notices told(Notices others) { return others.withWarnings(notices); }
 
     private boolean isWithinBounds(ModelDescription description) {
         int sources = description.sources().size();

@@ -1,5 +1,7 @@
 package dev.trimtab.core.candidate;
 
+import dev.trimtab.engine.tree.KeptEntries;
+import dev.trimtab.engine.json.Visibility;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
@@ -38,6 +40,7 @@ public final class TargetDraft {
     private final Set<TargetId> recipients = new HashSet<>();
 
     private List<Step> steps;
+private Visibility author = Visibility.ALL;
     private Consumer<TreeDraft> output = _ -> {};
     private @Nullable List<Step> withAllocations;
     private @Nullable ValidatedChange validated;
@@ -65,7 +68,9 @@ public final class TargetDraft {
         return model;
     }
 
-    List<Step> steps() {
+    void keepEntriesHiddenFrom(Visibility visibility) { author = visibility; }
+
+List<Step> steps() {
         return steps;
     }
 
@@ -155,11 +160,19 @@ public final class TargetDraft {
 
     private void change(List<Step> all, TreeDraft draft) {
         migration.ifPresent(begun -> TreeEdits.put(draft, model, Instance.root(model), begun.root()));
-        all.forEach(step -> mistakes.attempt(step.operation(), () -> execute(step, model, draft)));
+        all.forEach(step -> mistakes.attempt(step.operation(), () -> executeKeeping(step, draft)));
         mistakes.failIfAny(baseSnapshot.tree().target());
     }
 
-    static void execute(Step step, LoadedModel model, TreeDraft draft) {
+    private void executeKeeping(Step step, TreeDraft draft) {
+ KeptEntries kept = step instanceof Step.Write write && write.operation() instanceof Operation.Replace && write.at().schema().hasSecretLists()
+   ? KeptEntries.of(draft, model, write.at(), author) : null;
+ execute(step, model, draft);
+ List<Violation> lost = kept == null ? List.of() : kept.restore();
+ if (!lost.isEmpty()) { throw new Failure.Invalid(step.operation().target(), lost).asException(); }
+}
+
+static void execute(Step step, LoadedModel model, TreeDraft draft) {
         switch (step) {
             case Step.Remove remove -> TreeEdits.delete(draft, model, remove.pattern());
             case Step.Check check -> check.requireHolds(model, draft);

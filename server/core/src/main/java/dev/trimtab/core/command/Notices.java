@@ -31,6 +31,10 @@ public record Notices(List<String> warnings, List<Transfer> transfers, List<Inef
     }
 
     public Notices withWarning(String warning) {
-        return new Notices(Stream.concat(warnings.stream(), Stream.of(warning)).toList(), transfers, ineffective);
+        return withWarnings(List.of(warning));
     }
+
+public Notices withWarnings(List<String> more) {
+ return more.isEmpty() ? this : new Notices(Stream.concat(warnings.stream(), more.stream()).toList(), transfers, ineffective);
+}
 }

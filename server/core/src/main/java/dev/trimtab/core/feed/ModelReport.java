@@ -1,5 +1,7 @@
 package dev.trimtab.core.feed;
 
+import com.google.common.collect.Iterables;
+import dev.trimtab.engine.schema.MarkedSecrets;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.trimtab.core.target.Models;
@@ -25,6 +27,7 @@ import java.util.Map;
 /** Shows the models and how their code is, under {@code /system/models} of the target {@code system}. Thread-safe. */
 public final class ModelReport {
     private static final int REASON_MAX = 1024;
+private static final int SECRETS_MAX = 10_000;
     private static final Path MODELS = Path.parse("/system/models");
     private static final String MODULE = "trimtab-system:";
 
@@ -51,7 +54,7 @@ public final class ModelReport {
      * @param error what is wrong; empty where nothing is
      */
     public void show(ModelId id, PluginStatus status, String error) {
-        Path entry = MODELS.child(new PathElement("model", Map.of("name", id.name(), "version", id.version())));
+        Path entry = entry(id);
         List<Edit> edits = new ArrayList<>();
         edits.add(new Edit.Delete(entry, "{}"));
         models.find(id)
@@ -59,7 +62,20 @@ public final class ModelReport {
         targets.report(TargetId.SYSTEM, edits, clock.instant());
     }
 
-    /** Shows why a file of the plugin folder brings no model. */
+    /** Shows what a model's settings make secret now. */
+public void showSecrets(ModelId id) {
+ Path list = entry(id).child("state").child("secret");
+ models.findLoaded(id).ifPresent(served -> targets.report(TargetId.SYSTEM, List.of(new Edit.Put(list, json(out -> writeSecrets(out, served.model())), null)), clock.instant()));
+}
+
+private static void writeSecrets(JsonGenerator out, LoadedModel model) throws IOException {
+ String[] leaves = model.root().marks().beyond(MarkedSecrets.NONE).toArray(String[]::new);
+ out.writeArray(leaves, 0, Math.min(leaves.length, SECRETS_MAX));
+}
+
+private static Path entry(ModelId id) { return MODELS.child(new PathElement("model", Map.of("name", id.name(), "version", id.version()))); }
+
+/** Shows why a file of the plugin folder brings no model. */
     public void refuse(String file, String reason) {
         Path path = refused(file).child("reason");
         String json = json(out -> out.writeString(cut(reason)));
@@ -91,7 +107,9 @@ public final class ModelReport {
                 out.writeString(cut(warning));
             }
             out.writeEndArray();
-            out.writeArrayFieldStart(MODULE + "module");
+            out.writeFieldName(MODULE + "secret");
+writeSecrets(out, model);
+out.writeArrayFieldStart(MODULE + "module");
             for (ModuleInfo module : model.modules()) {
                 write(out, module);
             }

@@ -17,7 +17,7 @@ public final class LeafValues {
 
     /** The leaves that have a value or a default. None if the model has no such leaf, or it is secret. */
     public static List<Found> of(RulePattern leaves, VisibleTarget target) {
-        return leaves.in(target.model()).filter(leaf -> !leaf.isSecret()).stream()
+        return leaves.in(target.model()).filter(leaf -> !leaf.isSecret() && !leaf.isInSecretList()).stream()
                 .flatMap(leaf ->
                         target.find(leaves.path(), leaf.config() ? Content.CONFIG : Content.STATE, true).stream()
                                 .map(match -> new Found(

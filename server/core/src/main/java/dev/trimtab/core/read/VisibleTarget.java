@@ -35,6 +35,9 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  */
 public record VisibleTarget(TargetView view, Visibility visibility) {
 
+public VisibleTarget { visibility = visibility.in(view.model().root()); }
+
+
     /** See {@link Visibility#withWriteOnly}. */
     public VisibleTarget withWriteOnly() {
         return new VisibleTarget(view, visibility.withWriteOnly());
@@ -196,4 +199,7 @@ public record VisibleTarget(TargetView view, Visibility visibility) {
     public void leaves(Match match, JsonWriter.Options options, LeafConsumer consumer) {
         Leaves.walk(match.instance(), match.node(), options, visibility, existence(), consumer);
     }
+
+/** Whether the right to read covers the whole target. Secrets may be hidden. */
+public boolean isWhole() { return visibility.withSecretEntries().seesAllOf(Path.ROOT); }
 }

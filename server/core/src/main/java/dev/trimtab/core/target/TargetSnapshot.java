@@ -1,5 +1,6 @@
 package dev.trimtab.core.target;
 
+import dev.trimtab.engine.tree.SecretText;
 import dev.trimtab.core.port.render.LazyRenderState;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
@@ -94,4 +95,7 @@ public record TargetSnapshot(
     public Optional<NormalizedNode> read(YangInstanceIdentifier id) {
         return intended.readNode(id);
     }
+
+/** A text about it or its backend, without its marked secrets. */
+public String masked(String text) { return model().root().hasMarks() ? SecretText.masked(model(), root(), text) : text; }
 }

@@ -1,5 +1,7 @@
 package dev.trimtab.core.transaction;
 
+import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.core.feed.Targets;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
@@ -16,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Writes the outcomes of commands to the audit log. Dry runs change nothing and are told only if they are denied. */
-record CommandAudit(Audit audit) {
+record CommandAudit(Audit audit, Targets targets) {
     void done(Command command, AuditEvent.Action action, CommitResult result) {
         if (!command.dryRun()) {
             record(
@@ -58,8 +60,7 @@ record CommandAudit(Audit audit) {
         List<Operation> operations = writes.isEmpty() ? command.operations() : writes;
         if (!operations.isEmpty()) {
             List<String> what = operations.stream()
-                    .limit(AuditEvent.WHAT_MAX)
-                    .map(CommandAudit::words)
+                    .limit(AuditEvent.WHAT_MAX).map(this::describe)
                     .toList();
             new AuditEvent(command.principal(), action, what, operations.size(), outcome, transaction)
                     .naming(Stream.concat(operations.stream().map(one -> new Place(one.target(), one.path())), changed))
@@ -67,8 +68,8 @@ record CommandAudit(Audit audit) {
         }
     }
 
-    /** Without the value. */
-    private static String words(Operation operation) {
+    /** Without the value, and without secret keys. */
+private String describe(Operation operation) {
         String verb = switch (operation) {
             case Operation.Delete _ -> "delete";
             case Operation.Replace _ -> "replace";
@@ -77,6 +78,6 @@ record CommandAudit(Audit audit) {
             case Operation.Create _ -> "create";
             case Operation.Require _ -> "require";
         };
-        return verb + " " + operation.target() + " " + operation.path();
+        return verb + " " + operation.target() + " " + targets.findLoaded(operation.target()).map(view -> SecretKeys.masked(view.model().root(), operation.path())).orElse(operation.path());
     }
 }

@@ -1,5 +1,8 @@
 package dev.trimtab.core.transaction;
 
+import java.util.function.BiFunction;
+import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -72,10 +75,12 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
         }
         Map<Path, Edit> secrets = new LinkedHashMap<>();
         operations.stream()
-                .flatMap(operation -> secrets(model, operation).stream())
+                .flatMap(operation -> secrets(model, operation, SecretLeaves::in).stream())
                 .filter(secret -> isGuess(secret, present, visibility))
                 .forEach(secret -> secrets.put(secret.instance().path(), masked(secret)));
-        if (secrets.isEmpty()
+        operations.stream().flatMap(operation -> hiddenEntries(model, operation, visibility)).map(VisibleEdits::placeholder)
+ .filter(edit -> visibility.visible(edit.path())).forEach(edit -> secrets.put(edit.path(), edit));
+if (secrets.isEmpty()
                 && operations.stream()
                         .allMatch(operation -> reader.allows(RulePath.of(model.root(), operation.path())))) {
             return Optional.empty();
@@ -88,7 +93,13 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
                         : new TargetChange(seen.model(), seen.revision(), edits, seen.migrated()).with(seen.lineage()));
     }
 
-    private static List<Match> secrets(LoadedModel model, Operation operation) {
+    private static Stream<Path> hiddenEntries(LoadedModel model, Operation operation, Visibility visibility) {
+ if (!model.root().hasSecretLists()) { return Stream.empty(); }
+ return SecretKeys.hiddenEntry(model.root(), operation.path(), visibility::reveals).map(Stream::of)
+   .orElseGet(() -> secrets(model, operation, (at, node) -> SecretLeaves.hiddenEntries(at, node, visibility)).stream().map(entry -> entry.instance().path()));
+}
+
+private static List<Match> secrets(LoadedModel model, Operation operation, BiFunction<Instance, NormalizedNode, List<Match>> find) {
         Value value = operation.value();
         if (value == null || !model.root().hasSecrets()) {
             return List.of();
@@ -98,7 +109,7 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
             NormalizedNode node = at.schema().hasSecrets()
                     ? ValueReader.readAnnotated(model, at, value).node()
                     : null;
-            return node == null ? List.of() : SecretLeaves.in(at, node);
+            return node == null ? List.of() : find.apply(at, node);
         } catch (FailureException _) {
             return List.of(); // the preview has refused the operation
         }

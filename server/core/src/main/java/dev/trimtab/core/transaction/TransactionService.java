@@ -84,6 +84,7 @@ public final class TransactionService implements AutoCloseable {
     private final ClientArbitration arbitration;
     private final DestructiveEffects effects;
     private final ChangeNotices notices;
+private final EarlierCopies earlierCopies;
     private final List<CommitObserver> observers = new CopyOnWriteArrayList<>();
 
     public TransactionService(
@@ -107,7 +108,7 @@ public final class TransactionService implements AutoCloseable {
             Audit audit,
             InstantSource clock,
             TransactionSettings settings) {
-        this.audit = new CommandAudit(audit);
+        this.audit = new CommandAudit(audit, targets);
         this.store = store;
         this.earlierTargets = new EarlierTargets(store, models);
         this.models = models;
@@ -132,7 +133,8 @@ public final class TransactionService implements AutoCloseable {
         this.arbitration = new ClientArbitration(store, targets, earlierTargets, authorizer, committer.admission());
         this.effects = new DestructiveEffects(targets, authorizer);
         this.notices = new ChangeNotices(targets, committer.admission(), effects, authorizer);
-        this.previews = new PreviewService(committer.previews(), rights, visible, notices, settings.preparationsMax());
+        this.earlierCopies = new EarlierCopies(models, targets, committer.admission(), authorizer);
+this.previews = new PreviewService(committer.previews(), rights, visible, notices, settings.preparationsMax());
         this.rollbacks =
                 new RollbackService(this, store, earlierTargets, rights, this.audit, settings.preparationsMax());
         committer.admission().add(confirmedCommits.locks());
@@ -336,7 +338,8 @@ public final class TransactionService implements AutoCloseable {
                     Map<TargetId, Candidate.Part> parts =
                             requireNonNull(pending.parts().get());
                     CommitResult seen = visible.of(command, result, () -> effects.of(command, parts, removals));
-                    return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
+                    seen = earlierCopies.addTo(seen, command.principal(), parts.get(TargetId.SYSTEM));
+return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
                 }
                 case Attempt.Objected(Objection objection) -> throw admission().answer(command, objection);
                 case Attempt.Unanswered(var questions) -> {

@@ -45,8 +45,28 @@ record VisibleFailures(Authorizer authorizer) {
         }
         return thrown.failure() instanceof Failure.Invalid || thrown.failure() instanceof Failure.NoRoom
                 ? of(command, thrown.failure()).asException()
-                : thrown;
-    }
+                : withoutKeys(command, thrown); }
+
+private FailureException withoutKeys(Command command, FailureException thrown) {
+ Failure masked = withoutKeys(command, thrown.failure());
+ return masked.equals(thrown.failure()) ? thrown : masked.asException();
+}
+
+/** The paths of an undo or a plan can have secret keys that their author does not know. */
+private Failure withoutKeys(Command command, Failure failure) {
+ String message = failure.message();
+ for (TargetId target : message.contains("[") ? command.targets() : Set.<TargetId>of()) {
+   message = authorizer.decide(command.principal(), Action.READ, target).masked(message);
+ }
+ return switch (failure) {
+   case Failure.Denied _ -> new Failure.Denied(message);
+   case Failure.NotFound _ -> new Failure.NotFound(message);
+   case Failure.Malformed _ -> message.equals(failure.message()) ? failure : new Failure.Malformed(Path.ROOT, message);
+   case Failure.FailedPrecondition(var _, var places) -> new Failure.FailedPrecondition(message, places.stream()
+      .map(place -> new Failure.FailedPrecondition.Place(place.target(), authorizer.decide(command.principal(), Action.READ, place.target()).masked(place.path()))).toList());
+   default -> failure;
+ };
+}
 
     private Failure of(Command command, Failure failure) {
         return switch (failure) {
@@ -60,7 +80,7 @@ record VisibleFailures(Authorizer authorizer) {
                 new Failure.NoRoom(
                         standIn(command),
                         "there is no room for this change at " + SOMEWHERE + "; an administrator sees why");
-            default -> of(command.principal(), failure);
+            default -> of(command.principal(), withoutKeys(command, failure));
         };
     }
 
@@ -103,9 +123,7 @@ record VisibleFailures(Authorizer authorizer) {
 
     private List<Violation> of(Principal principal, TargetId target, List<Violation> violations) {
         PolicyDecision reader = authorizer.decide(principal, Action.READ, target);
-        if (reader.isEverything()) {
-            return violations;
-        }
+        if (reader.isEverything()) { return violations.stream().map(violation -> masked(violation, reader)).toList(); }
         PolicyDecision writer = authorizer.decide(principal, Action.WRITE, target);
         Predicate<Violation> isHidden = violation -> reader.access(violation.path()) == Access.NONE
                 && (writer.access(violation.path()) == Access.NONE
@@ -116,9 +134,11 @@ record VisibleFailures(Authorizer authorizer) {
                 .distinct()
                 .toList();
         return violations.stream()
-                .map(violation -> isHidden.test(violation) ? somewhere(violation) : seen(violation, hidden, reader))
-                .toList();
-    }
+                .map(violation -> isHidden.test(violation) ? somewhere(violation) : masked(seen(violation, hidden, reader), reader)).toList(); }
+
+private static Violation masked(Violation violation, PolicyDecision reader) {
+ return new Violation(reader.masked(violation.path()), violation.rule(), reader.hidesKeyOf(violation.path()) ? null : violation.value(), reader.masked(violation.message()), violation.appTag());
+}
 
     private static Violation somewhere(Violation violation) {
         return new Violation(

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.json;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 
 /**
@@ -76,4 +77,12 @@ public interface Visibility {
     default Visibility withWriteOnly() {
         return this;
     }
+
+/** The same in a model: an entry whose key is a secret is visible only if that is revealed. */
+default Visibility in(SchemaNode root) {
+  return root.hasSecretLists() && !equals(ALL) ? new WithoutSecretEntries(withSecretEntries(), root) : this;
+}
+
+/** What the right to read covers, whatever is secret. For code that masks the keys itself. */
+default Visibility withSecretEntries() { return this; }
 }

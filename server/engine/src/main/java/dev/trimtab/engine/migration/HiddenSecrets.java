@@ -1,5 +1,6 @@
 package dev.trimtab.engine.migration;
 
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.MigrationNote;
@@ -14,20 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param from root of the old version
  * @param to root of the new one
  */
-record HiddenSecrets(SchemaNode from, SchemaNode to) {
+public record HiddenSecrets(SchemaNode from, SchemaNode to) {
     private static final String REASON = "the value is secret";
 
-    MigrationNote in(MigrationNote note) {
+    public MigrationNote in(MigrationNote note) {
         return isSecret(from, note.from()) || isSecret(to, note.to())
                 ? new MigrationNote(
                         note.kind(),
-                        note.from(),
-                        note.to(),
+                        masked(from, note.from()), masked(to, note.to()),
                         note.before() == null ? null : Mask.TEXT,
                         note.after() == null ? null : Mask.TEXT,
                         shows(note.reason(), note.before()) || shows(note.reason(), note.after())
                                 ? REASON
-                                : note.reason())
+                                : SecretKeys.masked(from, SecretKeys.masked(to, note.reason())))
                 : note;
     }
 
@@ -42,7 +42,9 @@ record HiddenSecrets(SchemaNode from, SchemaNode to) {
                 : refusal;
     }
 
-    private static boolean shows(String text, @Nullable String value) {
+    private static @Nullable Path masked(SchemaNode root, @Nullable Path path) { return path == null ? null : SecretKeys.masked(root, path); }
+
+private static boolean shows(String text, @Nullable String value) {
         return value != null && text.contains(value);
     }
 
@@ -54,6 +56,6 @@ record HiddenSecrets(SchemaNode from, SchemaNode to) {
         for (PathElement element : path.elements()) {
             node = node == null ? null : node.child(element.name());
         }
-        return node != null && node.isSecret();
+        return node != null && (node.isSecret() || node.isSecretList() || node.isInSecretList());
     }
 }

@@ -1,5 +1,8 @@
 package dev.trimtab.engine.schema;
 
+import java.util.Collections;
+import com.google.common.collect.Sets;
+import java.util.WeakHashMap;
 import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.engine.yang.Omissions;
 import dev.trimtab.engine.yang.ParsedSchema;
@@ -22,7 +25,7 @@ import org.opendaylight.yangtools.yang.data.tree.impl.node.Version;
 import org.opendaylight.yangtools.yang.model.api.EffectiveModelContext;
 
 /**
- * A model that was parsed and is ready for use; immutable.
+ * A model that was parsed and is ready for use; immutable but for its {@linkplain #mark marks}.
  *
  * <p>Only the modules that the description implements have nodes and identities here; the others are there to import from.
  */
@@ -39,6 +42,11 @@ public final class LoadedModel {
     private final List<ModuleInfo> modules;
     private final SchemaNode root;
     private final List<String> warnings;
+private final Set<LoadedModel> copies = Collections.newSetFromMap(new WeakHashMap<>());
+private volatile MarkedSecrets marks = MarkedSecrets.NONE;
+
+/** The answer of {@link #secretsOf} that was made last. */
+private volatile MarkedSecrets tried = MarkedSecrets.NONE;
 
     private LoadedModel(ModelDescription description, ParsedSchema parsed, Omissions omissions) {
         this.description = description;
@@ -128,7 +136,33 @@ public final class LoadedModel {
         return root;
     }
 
-    public EffectiveModelContext schema() {
+    /** What these settings would mark. */
+public MarkedSecrets secretsOf(SecretPaths settings) {
+  for (MarkedSecrets known : List.of(marks, tried)) {
+    if (known.settings().equals(settings)) { return known; }
+  }
+  var found = new MarkedSecrets(settings, SecretFinder.leaves(root, settings));
+  tried = found;
+  return found;
+}
+
+/** Makes these settings count for every tree of the model, past ones too. What stays secret is never unmarked meanwhile. */
+public synchronized void mark(SecretPaths settings) {
+  MarkedSecrets next = secretsOf(settings);
+  next.ways().forEach(node -> node.mark(next));
+  Sets.difference(marks.ways(), next.ways()).forEach(node -> node.mark(null));
+  marks = next;
+  copies.forEach(copy -> copy.mark(settings));
+}
+
+/** Gives another load of the same YANG this model's marks, from now on. Returns it. */
+public synchronized LoadedModel shareMarks(LoadedModel copy) {
+  copies.add(copy);
+  copy.mark(marks.settings());
+  return copy;
+}
+
+public EffectiveModelContext schema() {
         return schema;
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.engine.schema;
 
+import java.util.Objects;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.type.Listing;
 import dev.trimtab.model.Path;
@@ -18,7 +19,7 @@ import org.opendaylight.yangtools.yang.model.api.OutputSchemaNode;
 /**
  * One data node of a model's schema, as paths and JSON see it: choices and cases are looked through.
  *
- * <p>A model has one tree of these, built when it is loaded and never changed after. Every lookup costs the same however
+ * <p>A model has one tree of these, built when it is loaded. Only the {@linkplain #marks marks} change after that. Every lookup costs the same however
  * large the model is.
  */
 public final class SchemaNode {
@@ -56,6 +57,10 @@ public final class SchemaNode {
     private boolean readableSecretsBelow;
     private boolean canonicalFormsBelow;
     private boolean key;
+
+/** Null unless a marked leaf is here or below. */
+private volatile @Nullable MarkedSecrets marks;
+
     private int index;
     private List<SchemaNode> annotations = List.of();
     private List<SchemaAction> actions = List.of();
@@ -362,8 +367,34 @@ public final class SchemaNode {
 
     /** Whether its value, or that of every leaf below it but the keys, is for those who may read secrets. */
     public boolean isSecret() {
-        return facts.secret();
-    }
+        return facts.secret() || (!key && isMarked());
+}
+
+/** Whether the YANG says so. Delivery asks this, since the model's settings change only who sees a value. */
+public boolean isSecretInYang() { return facts.secret(); }
+
+/** Whether this node or one below it {@link #isSecretInYang}. */
+public boolean hasSecretsInYang() { return secretsBelow; }
+
+/** Whether it is a leaf that the model's settings make secret. It may be a key. */
+public boolean isMarked() { return hasMarks() && marks().leaves().contains(this); }
+
+/** Whether this node or one below it {@link #isMarked}. */
+public boolean hasMarks() { return marks != null; }
+
+/** Whether it is a list with a marked key. Paths have the keys, so its entries are hidden as a whole. */
+public boolean isSecretList() { return hasMarks() && marks().lists().contains(this); }
+
+/** Whether this node or one below it {@link #isSecretList}. */
+public boolean hasSecretLists() { return hasMarks() && !key && marks().leadsToKey(this); }
+
+/** Whether a node above it {@link #isSecretList}. */
+public boolean isInSecretList() { return parent != null && (parent.isSecretList() || parent.isInSecretList()); }
+
+/** Of the root: what the model's settings make secret now. */
+public MarkedSecrets marks() { return Objects.requireNonNullElse(marks, MarkedSecrets.NONE); }
+
+void mark(@Nullable MarkedSecrets all) { marks = all; }
 
     /** Whether this node or one below it is a secret that no right reveals. */
     public boolean hasWriteOnly() {
@@ -372,12 +403,11 @@ public final class SchemaNode {
 
     /** Whether this node or one below it is a secret that is not write-only. */
     public boolean hasReadableSecrets() {
-        return readableSecretsBelow;
+        return readableSecretsBelow || hasMarks();
     }
 
     /** Whether this node or one below it is secret. */
-    public boolean hasSecrets() {
-        return secretsBelow;
+    public boolean hasSecrets() { return secretsBelow || hasMarks();
     }
 
     /** Whether this node or one below it is configuration of a type that {@link LeafType#hasCanonicalForm has a canonical form}. */

@@ -17,7 +17,7 @@ record WrongKey(String text, InvalidValueException reason) {
         try {
             return key.type().parse(text);
         } catch (InvalidValueException e) {
-            return new WrongKey(text, e);
+            return new WrongKey(text, key.isMarked() ? e.withoutValue() : e);
         }
     }
 

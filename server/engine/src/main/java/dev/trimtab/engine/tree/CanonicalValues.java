@@ -59,7 +59,7 @@ public final class CanonicalValues {
 
     private static Violation duplicate(CanonicalWalk.Spelling spelling) {
         SchemaNode schema = spelling.schema();
-        if (schema.isSecret()) {
+        if (schema.isSecretInYang()) {
             return new Violation(spelling.path(), "leaf-list", null, "a value comes twice", null);
         }
         String written = schema.type().canonical(spelling.written());

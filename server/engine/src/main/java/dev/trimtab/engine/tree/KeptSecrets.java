@@ -1,5 +1,9 @@
 package dev.trimtab.engine.tree;
 
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.json.SecretKeys;
+import java.util.stream.Stream;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
@@ -31,7 +35,16 @@ public final class KeptSecrets {
                 kept.keep(secret.instance().id(), secret.instance().path());
             }
         }
-        return kept;
+        SchemaNode root = at.schema().root();
+if (root.hasSecretLists()) {
+  Stream.concat(SecretKeys.hiddenEntry(root, at.path(), _ -> false).stream(),
+        SecretLeaves.hiddenEntries(at, written, Visibility.MASKED).stream().map(entry -> entry.instance().path()))
+     .filter(entry -> entry.elements().getLast().keys().containsValue(Mask.TEXT))
+     .distinct()
+     .forEach(entry -> kept.violations.add(new Violation(entry, "secret", null,
+         "'" + Mask.TEXT + "' names no entry: write the key itself, or leave the entry out", null)));
+}
+return kept;
     }
 
     private void keep(YangInstanceIdentifier id, Path path) {

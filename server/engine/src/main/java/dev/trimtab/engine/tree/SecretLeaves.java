@@ -1,5 +1,7 @@
 package dev.trimtab.engine.tree;
 
+import java.util.function.Predicate;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Fingerprint;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Instance;
@@ -29,10 +31,28 @@ public final class SecretLeaves {
     public static List<Match> in(Instance at, NormalizedNode node) {
         List<Match> found = new ArrayList<>();
         if (at.schema().hasSecrets()) {
-            look(at, node, found);
-        }
-        return found;
-    }
+            look(at, node, SchemaNode::hasSecrets, one -> isValue(one) && one.instance().schema().isSecret(), found); } return found; }
+
+/** The outermost entries in {@code node} whose keys are secrets that a reader may not see. */
+public static List<Match> hiddenEntries(Instance at, NormalizedNode node, Visibility reader) {
+  List<Match> found = new ArrayList<>();
+  if (at.schema().hasSecretLists()) {
+    look(at, node, SchemaNode::hasSecretLists,
+       one -> one.node() instanceof MapEntryNode && !SecretKeys.isRevealed(one.instance().schema(), one.instance().path(), reader::reveals), found);
+  }
+  return found;
+}
+
+/** The leaves in {@code node} that the model's settings mark, keys too. */
+public static List<Match> marked(Instance at, NormalizedNode node) {
+  List<Match> found = new ArrayList<>();
+  if (at.schema().hasMarks()) { look(at, node, SchemaNode::hasMarks, one -> one.instance().schema().isMarked(), found); }
+  return found;
+}
+
+private static boolean isValue(Match one) {
+  return !(one.node() instanceof MapNode || one.node() instanceof DataContainerNode);
+}
 
     /**
      * A {@link Fingerprint} of each secret that a reader sees only as a mask, by its path. It would confirm a guess: never show it.
@@ -52,13 +72,15 @@ public final class SecretLeaves {
         return fingerprints;
     }
 
-    private static void look(Instance at, NormalizedNode node, List<Match> found) {
+    private static void look(Instance at, NormalizedNode node, Predicate<SchemaNode> enters, Predicate<Match> wanted, List<Match> found) {
+var here = new Match(at, node);
+if (wanted.test(here)) { found.add(here); return; }
         SchemaNode schema = at.schema();
         switch (node) {
             case MapNode list -> {
                 for (MapEntryNode entry : list.body()) {
                     Path place = at.path().parent().child(PathExpansion.element(schema, entry.name()));
-                    look(new Instance(place, schema, at.id().node(entry.name())), entry, found);
+                    look(new Instance(place, schema, at.id().node(entry.name())), entry, enters, wanted, found);
                 }
             }
             case DataContainerNode container -> {
@@ -66,18 +88,16 @@ public final class SecretLeaves {
                     SchemaNode below = child instanceof ChoiceNode
                             ? schema
                             : schema.child(child.name().getNodeType());
-                    if (below != null && below.hasSecrets()) {
+                    if (below != null && enters.test(below)) {
                         Path place = child instanceof ChoiceNode
                                 ? at.path()
                                 : at.path().child(PathResolver.pathName(below));
-                        look(new Instance(place, below, at.id().node(child.name())), child, found);
+                        look(new Instance(place, below, at.id().node(child.name())), child, enters, wanted, found);
                     }
                 }
             }
             default -> {
-                if (schema.isSecret()) {
-                    found.add(new Match(at, node));
-                }
+                // nothing is below it
             }
         }
     }

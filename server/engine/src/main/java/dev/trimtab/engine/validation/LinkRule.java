@@ -50,7 +50,7 @@ final class LinkRule {
         if (model.isEmpty() || read.size() != 1) {
             throw operands.fault(statement, "it needs one 'model' and one 'target'");
         }
-        if (operands.leaf().node().isSecret()) {
+        if (operands.leaf().node().isSecretInYang()) {
             throw operands.fault(statement, "a secret cannot refer to another target");
         }
         this.message = statement.argumentOf("message").orElse("The leaf names an entry of another target");

@@ -58,7 +58,7 @@ record Pool(XSchema leaf, List<Claim> claims, List<Containment> containments) {
         boolean hasPool = isInteger(leaf)
                 ? !claims.isEmpty()
                 : !containments.isEmpty() || claims.stream().anyMatch(Claim::isPrefix);
-        return hasPool && !leaf.node().isKey() && !leaf.node().isSecret();
+        return hasPool && !leaf.node().isKey() && !leaf.node().isSecretInYang();
     }
 
     boolean isEmpty() {

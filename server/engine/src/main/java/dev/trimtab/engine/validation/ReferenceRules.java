@@ -86,7 +86,7 @@ final class ReferenceRules {
         }
         Reference first = references.getFirst();
         boolean alone = references.size() == 1 && values.isEmpty();
-        String wrong = first.message(node.node().isSecret() ? Mask.TEXT : text);
+        String wrong = first.message(node.node().isSecret() || node.node().isMarked() ? Mask.TEXT : text);
         String message = alone ? wrong : "fits no type of the union: " + wrong;
         report.add(context, alone ? first.name() : "union", message, APP_TAG);
     }

@@ -257,7 +257,7 @@ public final class ChangeSets {
                     .filter(target -> target.model().root().hasSecrets())
                     .map(target -> change.shown(
                             ResolvedOperation.of(target.model(), operation, Optional.of(target))
-                                    .masked(),
+                                    .masked(target.visibility()),
                             change.before()))
                     .orElse(change);
         });

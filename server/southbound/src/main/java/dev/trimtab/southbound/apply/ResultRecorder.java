@@ -101,17 +101,18 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
      */
     public void refused(Goal goal, String reason, LongPredicate hasArrived) throws InterruptedException {
         TargetSnapshot sent = goal.to();
-        Stream<Backlog.Step> earlier = goal.steps().stream()
+        String masked = sent.masked(reason);
+Stream<Backlog.Step> earlier = goal.steps().stream()
                 .skip(Math.max(0, goal.steps().size() - TargetResult.KEPT))
                 .filter(step -> step.revision().compareTo(sent.revision()) < 0);
         add(Stream.concat(earlier, Stream.of(new Backlog.Step(sent.revision(), sent.transaction(), List.of())))
                 .filter(step -> !hasArrived.test(step.transaction()))
-                .map(step -> result(step.transaction(), step.revision(), TargetResult.Status.REFUSED, reason)));
+                .map(step -> result(step.transaction(), step.revision(), TargetResult.Status.REFUSED, masked)));
     }
 
     public TargetResult result(long transaction, Revision revision, TargetResult.Status status, String message) {
         return new TargetResult(
-                context.id(), transaction, revision, status, context.clock().instant(), message);
+                context.id(), transaction, revision, status, context.clock().instant(), context.report().masked(message));
     }
 
     public void add(Stream<TargetResult> results) throws InterruptedException {

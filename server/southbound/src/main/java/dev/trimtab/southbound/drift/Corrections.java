@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.drift;
 
+import dev.trimtab.engine.json.SecretKeys;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.BackendId;
@@ -22,7 +23,7 @@ public record Corrections(Audit audit, Principal timer) {
             BackendId backend, LoadedModel model, List<Edit> all, @Nullable Principal requester, HashedLeaves hashed) {
         List<String> lines = all.stream()
                 .limit(Drift.EDITS_MAX)
-                .map(edit -> "correct " + backend.target() + " " + edit.path()
+                .map(edit -> "correct " + backend.target() + " " + SecretKeys.masked(model.root(), edit.path())
                         + (backend.isDefault() ? "" : " at " + backend.name()) + ", which was "
                         + overwritten(edit, PathResolver.logged(model, edit.path()), hashed))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.driver;
 
+import dev.trimtab.engine.json.Mask;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.trimtab.claims.NodeKey;
@@ -94,12 +95,12 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
 
     private Stream<String> overwritten(Node node, Plan plan) {
         String believed =
-                value(present, node.path()).map(json -> ", not " + json).orElse("");
+                value(present, node.path()).map(json -> ", not " + shown(node.path(), json)).orElse("");
         Optional<String> next = value(plan.to(), node.path());
         return switch (node.kind()) {
             case VALUE ->
-                Stream.of("! " + node.path() + " is " + node.text() + " on the device" + believed
-                                + next.map(json -> "; it becomes " + json).orElse("; it is deleted"))
+                Stream.of("! " + node.path() + " is " + shown(node.path(), node.text()) + " on the device" + believed
+                                + next.map(json -> "; it becomes " + shown(node.path(), json)).orElse("; it is deleted"))
                         .filter(_ -> !next.equals(Optional.of(node.text())));
             case ABSENT -> Stream.of("! " + node.path() + " is missing on the device");
             case UNKNOWN -> Stream.of("! " + node.path() + " cannot be saved, so an undo will leave it as it is");
@@ -142,8 +143,11 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                 });
     }
 
-    private static String returns(Path path, String json) {
-        return "+ " + path + " " + json + " returns";
+    private String shown(Path path, String json) {
+ return present.model().root().descendant(path).filter(node -> node.hasMarks() || node.isInSecretList()).isPresent() ? Mask.JSON : json;
+}
+
+private String returns(Path path, String json) { return "+ " + path + " " + shown(path, json) + " returns";
     }
 
     /** An entry that stays falls back to its defaults, which can bring a port up. */
@@ -175,9 +179,9 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
                 .sorted();
     }
 
-    private static Stream<String> lines(OwnedList list, Predicate<NodeKey> stays) {
+    private Stream<String> lines(OwnedList list, Predicate<NodeKey> stays) {
         return Stream.concat(
-                list.deletes(stays).stream().map(edit -> "- " + edit.path() + " " + edit.before()),
+                list.deletes(stays).stream().map(edit -> "- " + edit.path() + " " + shown(edit.path(), edit.before())),
                 list.unreadable().stream()
                         .filter(entry -> !stays.test(NodeKey.of(entry)))
                         .map(entry -> "! " + entry + " cannot be removed: it has nodes that the model does not know"));

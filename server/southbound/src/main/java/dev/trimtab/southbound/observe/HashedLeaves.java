@@ -53,7 +53,7 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
     public boolean contains(Instance at) {
         SchemaNode leaf = at.schema();
         return Nodes.isValue(leaf)
-                && (leaf.isSecret()
+                && (leaf.isSecretInYang()
                         || habits.hashes().test(leaf)
                         || settings.isHashed(at.path())
                         || (leaf.kind() != SchemaNode.Kind.ANYDATA && isCryptHash(leaf.type()))
@@ -62,8 +62,9 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
 
     /** A device's configuration for an import. A mask in place of a password would later be written as the password. */
     public PresentTree withoutMasks(LoadedModel model, PresentTree present) {
-        return without(model, present, value -> value instanceof Value.Text(String text) && isMask('"' + text + '"'));
-    }
+        return without(model, present, HashedLeaves::showsMask); }
+
+private static boolean showsMask(Value value) { return value instanceof Value.Text(String text) && isMask('"' + text + '"'); }
 
     /** The same without any of these leaves, since no list has every mask. */
     public PresentTree withoutAny(LoadedModel model, PresentTree present) {
@@ -82,7 +83,7 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
                 (path, leaf, value) -> {
                     if (leaf.kind() == SchemaNode.Kind.LEAF && isLeftOut.test(value) && !path.hasWildcard()) {
                         Instance at = PathResolver.logged(model, path);
-                        if (contains(at)) {
+                        if (contains(at) || (leaf.isSecret() && !Nodes.repeatsKey(leaf) && showsMask(value))) {
                             TreeEdits.delete(draft, at);
                             foreign.add(new Violation(
                                     path, "masked", null, "the device shows a mask, and not the value", null));

@@ -52,7 +52,7 @@ final class ImportedOutput {
                         .filter(entry -> isAbsent(PathResolver.logged(model, entry)))
                         .isEmpty()) {
             present.read(at.id())
-                    .filter(node -> at.schema().isSecret() || Nodes.isDefault(at.schema(), node))
+                    .filter(node -> at.schema().isSecretInYang() || Nodes.isDefault(at.schema(), node))
                     .ifPresent(node -> TreeEdits.put(draft, model, at, node));
         }
     }

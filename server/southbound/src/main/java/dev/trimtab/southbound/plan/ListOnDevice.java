@@ -84,7 +84,7 @@ final class ListOnDevice {
     Match copy(Match entry, Set<Path> deletes) throws BackendRefusedException {
         Instance at = entry.instance();
         requireKnown(at.path());
-        if (at.path().hasWildcard() || at.schema().hasSecrets()) {
+        if (at.path().hasWildcard() || at.schema().hasSecretsInYang()) {
             throw cannotMove(list, at.path() + " cannot be written again as the device has it");
         }
         List<Edit> inside = deletes.stream()

@@ -180,7 +180,7 @@ final class PriorReader {
     /** Saves a node that the device will delete, as it was before we wrote in it. */
     private void saveDisplaced(Path path, NormalizedNode present) {
         List<Match> found = configured(path, present)
-                .filter(one -> !one.instance().schema().hasSecrets())
+                .filter(one -> !one.instance().schema().hasSecretsInYang())
                 .toList();
         if (found.isEmpty()) {
             return;
@@ -239,7 +239,7 @@ final class PriorReader {
         return PathResolver.expand(model, path, present).stream().filter(found -> {
             SchemaNode schema = found.instance().schema();
             boolean mayBeState = found.instance().isEntry() && !device.areExact() && Additions.mayBeState(schema);
-            return schema.config() && !mayBeState && !schema.isSecret() && !Nodes.isDefault(schema, found.node());
+            return schema.config() && !mayBeState && !schema.isSecretInYang() && !Nodes.isDefault(schema, found.node());
         });
     }
 

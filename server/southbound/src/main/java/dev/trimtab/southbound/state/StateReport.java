@@ -1,5 +1,6 @@
 package dev.trimtab.southbound.state;
 
+import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.engine.tree.Edit;
@@ -39,6 +40,7 @@ public final class StateReport {
     private final String backend;
     private final InstantSource clock;
     private final Path state;
+private final UnaryOperator<String> masked;
     private boolean ended;
     private volatile boolean connected;
     private volatile Instant differed = Instant.MIN;
@@ -65,7 +67,9 @@ public final class StateReport {
 
     private final SequencedMap<Path, LeftBehind> leftBehind = new LinkedHashMap<>();
 
-    public StateReport(TargetState target, String backend, InstantSource clock) {
+    /** @param masked takes the secrets out of a text */
+public StateReport(TargetState target, String backend, InstantSource clock, UnaryOperator<String> masked) {
+this.masked = masked;
         this.target = target;
         this.backend = backend;
         this.clock = clock;
@@ -199,7 +203,7 @@ public final class StateReport {
 
     /** The changes of service instances that a device has refused and does not get, a sentence each. */
     public synchronized void setAside(List<String> changes) {
-        List<String> some = changes.stream().distinct().limit(DIFFERENCES_MAX).toList();
+        List<String> some = changes.stream().map(masked).distinct().limit(DIFFERENCES_MAX).toList();
         if (!some.equals(setAside)) {
             setAside = some;
             Path list = state.child("set-aside");
@@ -233,7 +237,7 @@ public final class StateReport {
                         : new Edit.Put(
                                 list,
                                 json(leftBehind.keySet().stream()
-                                        .map(Path::toString)
+                                        .map(Path::toString).map(masked).distinct()
                                         .toList()),
                                 null));
     }
@@ -397,7 +401,11 @@ public final class StateReport {
         return connected;
     }
 
-    private List<Edit> error(Cause cause, String reason) {
+    /** A text without the target's secrets. */
+public String masked(String text) { return masked.apply(text); }
+
+private List<Edit> error(Cause cause, String text) {
+String reason = masked(text);
         return List.of(
                 leaf("cause", cause.word()),
                 leaf("last-error", reason.length() > ERROR_MAX ? reason.substring(0, ERROR_MAX) : reason));

@@ -1,5 +1,6 @@
 package dev.trimtab.api.rest.identity;
 
+import dev.trimtab.core.target.Models;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Who did what: {@code /api/v1/audit}. */
-public record AuditResource(AuditLog audit, ReadService reads) {
+public record AuditResource(AuditLog audit, ReadService reads, Models models) {
     private static final int LIMIT_DEFAULT = 50;
 
     /** Only a large change lists its targets. These are the places where the text of an event names one. */
@@ -56,7 +57,9 @@ public record AuditResource(AuditLog audit, ReadService reads) {
                 nullIfZero(page.next().orElse(0)),
                 nullIfEmpty(page.unreachable()),
                 nullIfEmpty(each(page.missing(), gap -> new AuditGapDto(gap.node(), gap.since(), gap.until()))));
-        return answer.toJson().set("events", Wire.write(found)); // as they are stored, since their hashes cover them
+        var secrets = AuditSecrets.of(models);
+List<JsonNode> events = found.stream().flatMap(event -> secrets.masked(event, query.text("text", ""))).toList();
+return answer.toJson().set("events", Wire.write(events)); // as they are stored, since their hashes cover them
     }
 
     private AuditLog.Page read(Call<?> call, int limit) {

@@ -1,5 +1,13 @@
 package dev.trimtab.api.rest.model;
 
+import java.io.IOException;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.engine.validation.ServedModel;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Call;
@@ -38,28 +46,39 @@ public record ModelEntryResource(Models models, Changes changes) {
         if (ctx.header(TagList.IF_MATCH) != null && models.find(id).isEmpty()) {
             throw TagList.failed("model " + id + " is not loaded");
         }
-        var body = new Value.Json(
-                Json.withoutByteOrderMark(ctx.bodyAsBytes()), Media.ofBody(ctx).strict());
+        byte[] entry = Json.withoutByteOrderMark(ctx.bodyAsBytes());
+var body = new Value.Json(entry, Media.ofBody(ctx).strict());
         Operation operation = "*".equals(ctx.header("If-None-Match"))
                 ? new Operation.Create(TargetId.SYSTEM, path, body)
                 : new Operation.Replace(TargetId.SYSTEM, path, body);
-        ApiChangeDto answer = change(call, operation);
+        ApiChangeDto answer = change(call, Stream.concat(Stream.of(operation), unsaidSecrets(id, entry)).toList());
+List<String> warnings = models.findLoaded(id).map(ServedModel::warnings).orElse(List.of());
         Changes.send(
                 ctx,
-                answer.withWarnings(models.findLoaded(id)
-                        .map(served -> nullIfEmpty(served.warnings()))
-                        .orElse(null)));
-    }
+                answer.withWarnings(nullIfEmpty(Stream.concat(warnings.stream(), answer.warningsOrEmpty().stream()).toList()))); }
+
+/** A client that says nothing of secrets reveals none. */
+private Stream<Operation> unsaidSecrets(ModelId id, byte[] entry) {
+ ObjectNode unsaid = ModelOperations.members(models.secrets(id));
+ try (JsonParser parser = new JsonFactory().createParser(entry)) {
+   while (parser.nextToken() != null) {
+     if (parser.currentToken() == JsonToken.FIELD_NAME) { unsaid.remove(parser.currentName().replace("trimtab-system:", "")); }
+   }
+ } catch (IOException _) {
+   return Stream.empty(); // the transaction says what is wrong with it
+ }
+ return unsaid.isEmpty() ? Stream.empty() : Stream.of(new Operation.Update(TargetId.SYSTEM, ModelOperations.path(id), new Value.Json(unsaid.toString().getBytes(StandardCharsets.UTF_8), false)));
+}
 
     public void delete(Call<?> call) {
-        Changes.send(call.ctx(), change(call, ModelOperations.remove(models, id(call))));
+        Changes.send(call.ctx(), change(call, List.of(ModelOperations.remove(models, id(call)))));
     }
 
-    private ApiChangeDto change(Call<?> call, Operation operation) {
+    private ApiChangeDto change(Call<?> call, List<Operation> operations) {
         WriteOptions options = changes.options(call);
         CommitResult result =
-                changes.commit(new Changes.Request(call.principal(), List.of(operation), Map.of(), options));
-        boolean isNew = !options.dryRun() && ModelWrites.isNew(result.targets().get(TargetId.SYSTEM), operation.path());
+                changes.commit(new Changes.Request(call.principal(), operations, Map.of(), options));
+        boolean isNew = !options.dryRun() && ModelWrites.isNew(result.targets().get(TargetId.SYSTEM), operations.getFirst().path());
         return changes.outcome(call.ctx(), call.principal(), result, options, isNew ? 201 : 200, options.dryRun());
     }
 

@@ -1,5 +1,6 @@
 package dev.trimtab.core.log.history;
 
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
@@ -271,12 +272,9 @@ public final class History {
 
     /** An answer of a backend, whose reason may name any place of the target: it is for those who may read all of it. */
     public TargetResult seen(Principal principal, TargetResult result) {
-        return result.message().isEmpty()
-                        || authorizer
-                                .decide(principal, Action.READ, result.target())
-                                .allows(Path.ROOT)
-                ? result
-                : result.saying(HIDDEN);
+        if (result.message().isEmpty()) { return result; }
+PolicyDecision reader = authorizer.decide(principal, Action.READ, result.target());
+return result.saying(reader.allows(Path.ROOT) ? reader.masked(result.message()) : HIDDEN);
     }
 
     private Optional<Transaction> seen(Principal principal, Transaction transaction) {

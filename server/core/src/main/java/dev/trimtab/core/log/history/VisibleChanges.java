@@ -1,5 +1,11 @@
 package dev.trimtab.core.log.history;
 
+import dev.trimtab.engine.migration.HiddenSecrets;
+import dev.trimtab.core.command.Migrated;
+import dev.trimtab.model.ModelId;
+import dev.trimtab.engine.schema.SchemaNode;
+import java.util.stream.Stream;
+import dev.trimtab.model.PathElement;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
@@ -57,7 +63,7 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
         PolicyDecision decision = authorizer.decide(reader, Action.READ, target);
         UnaryOperator<List<Edit>> seen = edits -> models.findLoaded(change.model())
                 .map(served -> served.model())
-                .map(model -> VisibleEdits.of(
+                .map(model -> VisibleEdits.told(
                         model, edits, less.apply(authorizer.visibility(decision, reader, target, model.root()))))
                 .orElseGet(() -> ofUnknownModel(edits, reader, target, decision));
         List<Edit> shown = seen.apply(change.edits());
@@ -66,14 +72,22 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
                 change.model(),
                 change.revision(),
                 shown,
-                change.migrated().map(one -> one.seenBy(decision).with(seen.apply(one.edits()), one.isWhole())),
+                change.migrated().map(one -> masked(one.seenBy(decision), change.model()).with(seen.apply(one.edits()), one.isWhole())),
                 change.requested().filter(_ -> showsRendered).map(seen),
                 Map.of(),
                 Map.copyOf(Maps.filterKeys(change.ownedLists(), decision::allows)),
                 change.lineage());
     }
 
-    /** Nobody can say any more what was secret in it. */
+    /** A leaf may have become secret since the notes were made. */
+private Migrated masked(Migrated migrated, ModelId to) {
+ List<SchemaNode> roots = Stream.of(migrated.from(), to).flatMap(id -> models.findLoaded(id).stream()).map(served -> served.model().root()).toList();
+ if (roots.stream().noneMatch(SchemaNode::hasMarks)) { return migrated; }
+ var hidden = new HiddenSecrets(roots.getFirst(), roots.getLast());
+ return new Migrated(migrated.from(), migrated.config(), migrated.notes().stream().map(hidden::in).toList(), migrated.edits(), migrated.isWhole());
+}
+
+/** Nobody can say any more what was secret in it. */
     private List<Edit> ofUnknownModel(List<Edit> edits, Principal reader, TargetId target, PolicyDecision decision) {
         PolicyDecision secrets = authorizer.decide(reader, Action.REVEAL, target);
         return edits.stream()
@@ -85,8 +99,12 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
     private static Edit masked(Edit edit) {
         return switch (edit) {
             case Edit.Put(var path, var _, String before) ->
-                new Edit.Put(path, Mask.JSON, before == null ? null : Mask.JSON);
-            case Edit.Delete(var path, var _) -> new Edit.Delete(path, Mask.JSON);
+                new Edit.Put(masked(path), Mask.JSON, before == null ? null : Mask.JSON);
+            case Edit.Delete(var path, var _) -> new Edit.Delete(masked(path), Mask.JSON);
         };
     }
+
+private static Path masked(Path path) {
+ return new Path(path.elements().stream().map(element -> new PathElement(element.name(), Maps.transformValues(element.keys(), _ -> Mask.TEXT))).toList());
+}
 }

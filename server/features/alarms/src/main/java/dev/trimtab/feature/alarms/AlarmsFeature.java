@@ -1,5 +1,6 @@
 package dev.trimtab.feature.alarms;
 
+import dev.trimtab.feature.alarms.source.ModelAlarms;
 import com.google.common.base.Suppliers;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.Access;
@@ -114,7 +115,8 @@ public final class AlarmsFeature implements Feature {
                 new RuleAlarms(targets, () -> configured().rules()),
                 new ComplianceAlarms(kernel, () -> configured().compliance(), violations),
                 new SettingsAlarms(targets, kernel.models(), this::configured),
-                new PoolAlarms(targets, network),
+                new ModelAlarms(kernel.models()),
+new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
                 probes,
                 new SiteAlarms(targets, probes),

@@ -48,7 +48,7 @@ final class LoopValidation {
         Path at = place(loop, "rule", rule.name());
         for (TargetId target : loop.targets()) {
             leaf(at, target, rule.leaves(), rule.needsNumbers()).ifPresent(leaf -> {
-                if (!leaf.config() || leaf.isKey() || leaf.isSecret()) {
+                if (!leaf.config() || leaf.isKey() || leaf.isSecret() || leaf.isInSecretList()) {
                     add(at, rule.leaves(), "a loop cannot own state, a key or a secret");
                 }
                 rule.values().stream()
@@ -74,7 +74,7 @@ final class LoopValidation {
         Path at = place(loop, "stop", stop.name());
         for (TargetId target : stop.target() == null ? loop.targets() : Set.of(stop.target())) {
             leaf(at, target, stop.leaves(), stop.comparison().needsNumbers()).ifPresent(leaf -> {
-                if (leaf.isSecret()) {
+                if (leaf.isSecret() || leaf.isInSecretList()) {
                     add(at, stop.leaves(), "a condition cannot read a secret");
                 } else if (!stop.comparison().needsNumbers()
                         && !leaf.type().takes(stop.comparison().operand())) {

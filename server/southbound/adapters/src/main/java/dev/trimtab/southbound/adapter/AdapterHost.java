@@ -56,7 +56,7 @@ public final class AdapterHost implements AutoCloseable {
     private static final LoadingCache<LoadedModel, LoadedModel> ADAPTER_MODELS = CacheBuilder.newBuilder()
             .weakKeys()
             .softValues()
-            .build(CacheLoader.from(model -> AdapterModel.load(model.description())));
+            .build(CacheLoader.from(model -> model.shareMarks(AdapterModel.load(model.description()))));
 
     private final Adapters adapters;
     private final AdapterConfig config;

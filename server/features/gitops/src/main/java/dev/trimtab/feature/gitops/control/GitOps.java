@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.control;
 
+import dev.trimtab.feature.gitops.repository.GitCopies;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.connections.CredentialsException;
@@ -83,7 +84,7 @@ public final class GitOps implements AutoCloseable {
         return List.of(
                 new RepositoryValidation(
                         services.authorities(), new RevisionMarks(services.store(), services.targets())),
-                new StopRecords(services.authorities()));
+                new StopRecords(services.authorities()), new GitCopies(services));
     }
 
     /** With it, no edge can change what Git owns. */

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.files;
 
+import java.util.function.UnaryOperator;
 import java.util.List;
 
 /** A file that cannot be used, with the line and the reason. */
@@ -49,4 +50,6 @@ public final class FileException extends RuntimeException {
     public List<Fault> faults() {
         return faults;
     }
+
+FileException map(UnaryOperator<Fault> change) { return new FileException(faults.stream().map(change).toList(), isAboutReference); }
 }

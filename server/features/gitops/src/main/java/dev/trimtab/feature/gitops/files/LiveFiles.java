@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.files;
 
+import dev.trimtab.engine.tree.SecretLeaves;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -128,7 +129,13 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
         return visibility.visible(path) && (!isSecret(path.parent()) || visibility.reveals(path.parent()));
     }
 
-    /** Whether a path names a leaf whose value is secret. */
+    /** The entries that the reader does not see because their keys are secret. */
+public List<Path> hiddenEntries() {
+ return SecretLeaves.hiddenEntries(Instance.root(visible.model()), visible.view().snapshot().root(), visible.visibility()).stream()
+   .map(entry -> entry.instance().path()).filter(entry -> !isRenderedOnly(entry)).toList();
+}
+
+/** Whether a path names a leaf whose value is secret. */
     public boolean isSecret(Path path) {
         return root().descendant(path)
                 .filter(schema -> Values.isLeaf(schema) && schema.isSecret() && !schema.isKey())

@@ -94,7 +94,7 @@ public final class Operations {
             }
         }
         if (!faults.isEmpty()) {
-            throw new FileException(faults);
+            throw new FileException(faults).map(files::masked);
         }
         return this;
     }

@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.files;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
@@ -130,7 +131,15 @@ public final class SealingKeys implements RotatingKey {
         return current().seal(place(target, leaf), value.toString());
     }
 
-    /** Empty if no key opens it at this place. */
+    /** For a value that a client has sent. An equal ciphertext would confirm a guess. */
+String sealAtRandom(TargetId target, Path leaf, JsonNode value) { return Sealed.seal(current().publicKey(), place(target, leaf), value.toString()); }
+
+/** The leaf that a value is sealed for. A key is opened before its entry has a path, so it is sealed for its list. */
+static Path leaf(SchemaNode schema, Path path) {
+ return schema.isKey() ? path.parent().parent().child(path.parent().elements().getLast().name()).child(Values.name(schema)) : path;
+}
+
+/** Empty if no key opens it at this place. */
     Optional<JsonNode> open(TargetId target, Path leaf, String sealed) {
         try {
             return all().stream()

@@ -41,7 +41,7 @@ public record Observer(Targets targets) {
 
     /** A secret is never written down in the clear. */
     private static boolean isUsable(SchemaNode node) {
-        return node.kind() == Kind.LEAF && !node.isSecret() && !node.isKey();
+        return node.kind() == Kind.LEAF && !node.isSecret() && !node.isInSecretList() && !node.isKey();
     }
 
     /** Whether the policy names a leaf that can be latched in this target's model. */

@@ -1,5 +1,10 @@
 package dev.trimtab.feature.gitops.plan;
 
+import java.util.Collection;
+import dev.trimtab.feature.gitops.files.Layout;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
+import dev.trimtab.feature.gitops.files.SecretEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.authz.Action;
@@ -86,10 +91,13 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
         if (live.hides(Path.ROOT)) {
             export.partial().add(live.target());
         }
-        live.files().forEach((name, top) -> {
+        Multimap<Path, Path> hidden = Multimaps.index(
+ live.hiddenEntries().stream().filter(live.visible().visibility().withSecretEntries()::visible).toList(), entry -> Layout.top(live.root(), entry));
+live.files().forEach((name, top) -> {
             Map<String, String> texts;
             try {
-                texts = texts(live, top, old, name, export);
+                texts = texts(live, top, old, hidden.get(top), export);
+if (top.isRoot()) { old.former().forEach(former -> export.gone().add(live.target() + "/" + former)); }
             } catch (FileException e) {
                 if (e.isAboutReference()) {
                     throw e;
@@ -97,7 +105,7 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
                 export.skipped().addAll(e.faults());
                 texts = Map.of(
                         name,
-                        Objects.requireNonNull(folder.files().get(name)).text().get());
+                        folder.files().getOrDefault(name, FileText.of("{}\n")).text().get());
             }
             texts.forEach((file, text) -> export.files().put(live.target() + "/" + file, text));
         });
@@ -110,14 +118,15 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
     }
 
     /** Only somebody who sees all of a file may replace one that cannot be read; for others that is a {@link FileException}. */
-    private static Map<String, String> texts(LiveFiles live, Path top, TargetFiles old, String name, Export export) {
+    private static Map<String, String> texts(LiveFiles live, Path top, TargetFiles old, Collection<Path> hidden, Export export) {
+String name = Layout.file(live.root(), top);
         ObjectNode content = Objects.requireNonNull(live.read(top));
-        boolean isMasked = live.root().hasSecrets() && content.toString().contains(Mask.JSON);
+        boolean isMasked = !hidden.isEmpty() || (live.root().hasSecrets() && content.toString().contains(Mask.JSON));
         if (isMasked) {
             export.masked().add(live.target());
         }
         if (!old.names().contains(name)) {
-            return old.texts(top, content, null);
+            return old.texts(top, withPlaceholders(live, top, content, hidden), null);
         }
         if (!isMasked && !live.hides(top)) {
             return old.texts(top, content, old.readToRepair(name));
@@ -126,6 +135,12 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
         var merge = new Merge(place ->
                 place.theirs() == null && !live.wouldShow(place.path()) ? Merge.Choice.OURS : Merge.Choice.THEIRS);
         JsonNode merged = merge.of(live.root().descendant(top).orElseThrow(), top, file.content(), null, content);
-        return old.texts(top, (ObjectNode) Objects.requireNonNull(merged), file);
+        return old.texts(top, withPlaceholders(live, top, (ObjectNode) Objects.requireNonNull(merged), hidden), file);
     }
+
+private static ObjectNode withPlaceholders(LiveFiles live, Path top, ObjectNode content, Collection<Path> hidden) {
+ ObjectNode all = hidden.isEmpty() ? content : content.deepCopy();
+ hidden.forEach(entry -> SecretEntries.addPlaceholder(live.root(), top, all, entry));
+ return all;
+}
 }

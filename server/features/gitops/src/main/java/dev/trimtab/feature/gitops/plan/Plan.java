@@ -1,5 +1,6 @@
 package dev.trimtab.feature.gitops.plan;
 
+import java.util.Optional;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.Operation;
@@ -55,7 +56,7 @@ public record Plan(
         operations.forEach(one -> places.append(one.getClass().getSimpleName())
                 .append(' ')
                 .append(one.target())
-                .append(one.path())
+                .append(Optional.ofNullable(files.get(one.target())).map(its -> its.masked(one.path())).orElse(one.path()))
                 .append('\n'));
         return Hashing.sha256().hashString(places, StandardCharsets.UTF_8).toString();
     }

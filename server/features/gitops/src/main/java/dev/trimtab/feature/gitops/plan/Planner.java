@@ -142,20 +142,25 @@ public record Planner(
         Authority authority = authorities.of(live.target());
         PolicyDecision writer = visible.authorizer().decide(principal, Action.WRITE, live.target());
         AllocatedLeaves allocated = authorities.allocated(live.target());
-        var merge = new Merge(place -> {
+        List<Path> hidden = live.hiddenEntries();
+var merge = new Merge(place -> {
+if (place.theirs() == null && hidden.stream().anyMatch(place.path()::contains)) {
+ plan.notes().kept().add(new Place(live.target(), files.masked(place.path())));
+ return Merge.Choice.OURS;
+}
             if (place.theirs() == null && (allocated.has(place.path()) || live.isRenderedOnly(place.path()))) {
                 return Merge.Choice.DESCEND;
             }
             if (place.theirs() != null && isUnknown(live, place) && !writer.allows(place.path())) {
-                plan.notes().uncompared().add(new Place(live.target(), place.path()));
+                plan.notes().uncompared().add(new Place(live.target(), files.masked(place.path())));
                 return Merge.Choice.OURS;
             }
             if (place.theirs() == null && (!prunes || live.isClaimed(place.path()))) {
-                plan.notes().kept().add(new Place(live.target(), place.path()));
+                plan.notes().kept().add(new Place(live.target(), files.masked(place.path())));
                 return prunes ? Merge.Choice.DESCEND : Merge.Choice.OURS;
             }
             if (place.ours() != null && place.theirs() != null && live.isSecret(place.path())) {
-                plan.notes().secrets().add(new Place(live.target(), place.path()));
+                plan.notes().secrets().add(new Place(live.target(), files.masked(place.path())));
             }
             return isInsideItsStep(authority, live.target(), place) ? Merge.Choice.OURS : Merge.Choice.THEIRS;
         });
@@ -164,7 +169,7 @@ public record Planner(
                 .map(Operation::path)
                 .distinct()
                 .filter(live::hides)
-                .forEach(path -> plan.notes().unseen().add(new Place(live.target(), path)));
+                .forEach(path -> plan.notes().unseen().add(new Place(live.target(), files.masked(path))));
         plan.files().put(live.target(), files);
         plan.operations().addAll(operations);
         if (!operations.isEmpty()) {

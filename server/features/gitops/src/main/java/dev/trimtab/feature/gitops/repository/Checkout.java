@@ -161,16 +161,22 @@ final class Checkout {
                 ours,
                 before == null ? null : before.read(top),
                 live.read(top));
-        if (old == null || !Values.same(ours, merged)) {
+        if (old == null || !Values.same(ours, merged) || (repairs && old.hasPlainSecrets())) {
             if (merged instanceof ObjectNode content) {
-                files.texts(top, content, old).forEach((file, text) -> put(live.target(), file, text));
+                write(live.target(), files, top, content, old);
             } else {
                 put(live.target(), name, null);
             }
         }
     }
 
-    /** Makes the edits a commit in the clone; false if there are none. */
+    /** Gives a file a new content. */
+void write(TargetId target, TargetFiles files, Path top, ObjectNode content, @Nullable ParsedFile old) {
+ files.texts(top, content, old).forEach((file, text) -> put(target, file, text));
+ if (top.isRoot()) { files.former().forEach(former -> put(target, former, null)); }
+}
+
+/** Makes the edits a commit in the clone; false if there are none. */
     boolean commit(Remote.Note note) throws BackendException {
         if (edits.isEmpty()) {
             return false;

@@ -1,5 +1,7 @@
 package dev.trimtab.feature.gitops.repository;
 
+import dev.trimtab.feature.gitops.files.SecretEntries;
+import dev.trimtab.engine.json.SecretKeys;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Owner;
@@ -211,6 +213,10 @@ final class CommitPlanner {
                     return Merge.Choice.OURS;
                 }
                 Merge.Choice choice = choice(live, authority, place, base == null, aligns);
+if (choice == Merge.Choice.THEIRS && place.theirs() == null && SecretEntries.areUnknownAt(live.root(), place)) {
+ noteNotApplied(live, place.path());
+ return Merge.Choice.OURS;
+}
                 if (choice == Merge.Choice.THEIRS && place.theirs() == null && live.isSecret(place.path())) {
                     deletedSecrets.add(place.path());
                 }
@@ -235,13 +241,15 @@ final class CommitPlanner {
                 throw new FileException(
                         file,
                         0,
-                        "it lacks the secret " + secret + ", and may come from the adapter git. Export the target, or"
+                        "it lacks the secret " + SecretKeys.masked(live.root(), secret) + ", and may come from the adapter git. Export the target, or"
                                 + " write " + Mask.TEXT + " as the value; a later commit can delete it");
             }
         }
     }
 
-    private Checkout base(String commit) throws BackendException {
+    private void noteNotApplied(LiveFiles live, Path path) { notApplied.add(Position.leaf(live.target(), SecretKeys.masked(live.root(), path))); }
+
+private Checkout base(String commit) throws BackendException {
         if (!commit.equals(checkout.commit()) && !bases.containsKey(commit)) {
             bases.put(commit, new Checkout(remote, services.keys(), commit));
         }
@@ -258,7 +266,7 @@ final class CommitPlanner {
         Path path = place.path();
         if (authority.override(path).filter(Overrides.Entry::isPause).isPresent()) {
             if (!Values.same(place.base(), place.theirs())) {
-                notApplied.add(Position.leaf(live.target(), path));
+                noteNotApplied(live, path);
             }
             return Merge.Choice.OURS;
         }
@@ -279,7 +287,7 @@ final class CommitPlanner {
                     && authority.owners(path).contains(Owner.GIT)) {
                 return Merge.Choice.DESCEND;
             }
-            notApplied.add(Position.leaf(live.target(), path));
+            noteNotApplied(live, path);
             contested.computeIfAbsent(live.target(), _ -> new HashSet<>()).add(Layout.top(live.root(), path));
             return Merge.Choice.DESCEND;
         }

@@ -365,7 +365,7 @@ final class Latcher {
         ObjectNode content = file.content().deepCopy();
         boolean isSet = Values.set(root, file.top(), content, leaf.at.path(), leaf.value(due.step()));
         if (isSet) {
-            files.texts(file.top(), content, file).forEach((edited, text) -> checkout.put(leaf.target, edited, text));
+            checkout.write(leaf.target, files, file.top(), content, file);
         }
         return isSet;
     }

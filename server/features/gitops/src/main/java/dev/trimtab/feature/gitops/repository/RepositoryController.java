@@ -64,7 +64,7 @@ public final class RepositoryController implements Controller {
         remote = services.open(
                 repository.git(),
                 repository.pushCredentials(),
-                services.clones().resolve(repository.name() + ".git"));
+                services.cloneOf(repository));
         rounds = new RepositorySync(services, repository, remote);
         state = new RepositoryState(services, repository);
         branches = new ChangeBranches(services, repository, remote);
@@ -90,7 +90,10 @@ public final class RepositoryController implements Controller {
         return state.path("last-error").asText().equals(PAUSED);
     }
 
-    /** How many latched leaves need attention. */
+    /** The files with marked secrets as plain text; empty while that is not known. */
+public Optional<List<String>> plainSecrets() { return rounds.plainSecrets(); }
+
+/** How many latched leaves need attention. */
     public long alerts() {
         return alerts;
     }

@@ -1,5 +1,7 @@
 package dev.trimtab.feature.gitops.repository;
 
+import dev.trimtab.engine.schema.MarkedSecrets;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.adapter.git.Remote;
@@ -34,7 +36,9 @@ final class RepositorySync {
     private final UnreadTargets unread;
     private final Map<TargetId, ModelId> models = new HashMap<>();
 
-    private Position position;
+    private final Map<TargetId, MarkedSecrets> marks = new HashMap<>();
+private final PlainSecrets plainSecrets;
+private Position position;
     /** The files at the position; null before the first round. */
     private @Nullable Checkout checkout;
 
@@ -53,6 +57,7 @@ final class RepositorySync {
         follower = new Follower(services, repository, remote, writer, requests);
         latcher = new Latcher(services, repository, remote, requests);
         unread = new UnreadTargets(services, repository);
+plainSecrets = new PlainSecrets(services, repository);
         position = Position.load(services.store(), repository);
     }
 
@@ -80,7 +85,9 @@ final class RepositorySync {
         return latcher.alerts();
     }
 
-    /** Whether a target has got another model since the last call, which its files may not fit. */
+    Optional<List<String>> plainSecrets() { return plainSecrets.found(); }
+
+/** Whether a target has got another model or other secrets since the last call, which its files may not fit. */
     private boolean hasMigrated() {
         long system = services.targets()
                 .find(TargetId.SYSTEM)
@@ -95,6 +102,9 @@ final class RepositorySync {
                         ? models.put(target, view.model().id())
                         : null;
                 hasMigrated |= before != null && !before.equals(view.model().id());
+MarkedSecrets now = view.model().root().marks();
+MarkedSecrets earlier = marks.put(target, now);
+if (before != null && earlier != null && !earlier.leaves().equals(now.leaves())) { writer.repair(target); hasMigrated = true; }
             }
         }
         return hasMigrated;
@@ -195,6 +205,7 @@ final class RepositorySync {
         seen = files.commit();
         rollouts = progress;
         writer.pushed(next.written);
+plainSecrets.look(files);
         services.unrestored().forgetReleases(target -> next.known.contains(target.value()));
         latcher.pushBranches(position); // last, so that a forge that refuses new branches holds up nothing else
         latcher.sample(position, files);

@@ -65,4 +65,6 @@ public record Services(
                 new AdapterAccess(List.of(), List.of(git.repository()), List.of(git.credentials(), pushCredentials));
         return new Remote(git, pushCredentials, AdapterHost.access(allowed, credentials), clone);
     }
+
+Path cloneOf(RepositorySettings repository) { return clones.resolve(repository.name() + ".git"); }
 }

@@ -1,5 +1,8 @@
 package dev.trimtab.feature.services.catalog;
 
+import java.util.stream.Collectors;
+import dev.trimtab.engine.schema.MarkedSecrets;
+import java.util.Set;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.feature.services.template.Template;
@@ -15,12 +18,13 @@ import java.util.function.Function;
  *
  * @param faults why a service has no template; a stored one with a fault claims nothing, so its values stay
  * @param found the models that were looked up for them
+ * @param marks the secrets that those had then
  */
 public record Templates(
         Map<String, Template> compiled,
         Map<String, String> faults,
         RuleOrder order,
-        Map<ModelId, Optional<ServedModel>> found) {
+        Map<ModelId, Optional<ServedModel>> found, Set<MarkedSecrets> marks) {
 
     static Templates of(Catalog catalog, Function<ModelId, Optional<ServedModel>> models) {
         Map<String, Template> compiled = new TreeMap<>();
@@ -41,8 +45,11 @@ public record Templates(
                 faults.put(definition.name(), String.valueOf(e.getMessage()));
             }
         }
-        return new Templates(compiled, faults, new RuleOrder(compiled), found);
-    }
+        return new Templates(compiled, faults, new RuleOrder(compiled), found, marks(found)); }
+
+private static Set<MarkedSecrets> marks(Map<ModelId, Optional<ServedModel>> found) {
+ return found.values().stream().flatMap(Optional::stream).map(served -> served.model().root().marks()).collect(Collectors.toSet());
+}
 
     public Optional<Template> of(Offer offer) {
         return Optional.ofNullable(compiled.get(offer.definition().name()));
@@ -50,7 +57,7 @@ public record Templates(
 
     /** Whether they were compiled for these very models. */
     boolean areFor(Function<ModelId, Optional<ServedModel>> models) {
-        return found.entrySet().stream()
+        return marks.equals(marks(found)) && found.entrySet().stream()
                 .allMatch(one -> models.apply(one.getKey()).equals(one.getValue()));
     }
 }

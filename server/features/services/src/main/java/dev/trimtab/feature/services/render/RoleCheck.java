@@ -44,7 +44,7 @@ record RoleCheck(Authorizer authorizer, Refusals refusals, boolean applies) {
         for (TargetId target : applies ? scope.read() : Set.<TargetId>of()) {
             SchemaNode root = inputs.root(target).schema().node();
             for (SchemaNode node : reads) {
-                Action action = node.isSecret() ? Action.REVEAL : Action.READ;
+                Action action = node.isSecret() || node.isInSecretList() ? Action.REVEAL : Action.READ;
                 if (node.root().equals(root)
                         && !isReadable(node, authorizer.decide(definition.principal(), action, target))) {
                     throw refusal(definition, scope.name(), "read " + refusals.place(target, node.path()));

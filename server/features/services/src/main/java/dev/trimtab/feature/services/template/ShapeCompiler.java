@@ -90,7 +90,7 @@ final class ShapeCompiler {
             if (last == null || (last.kind() != SchemaNode.Kind.LIST && last.kind() != SchemaNode.Kind.LEAF_LIST)) {
                 throw new DocumentException(path.line(), "'owns-list' needs a path to a list, an entry or a leaf-list");
             }
-            if (last.hasSecrets()) {
+            if (last.hasSecretsInYang()) {
                 throw new DocumentException(
                         path.line(),
                         "a rule cannot own " + last.path()
@@ -187,7 +187,7 @@ final class ShapeCompiler {
     }
 
     private Shape leafList(SchemaNode node, Node value) {
-        if (node.isSecret()) {
+        if (node.isSecretInYang()) {
             throw new DocumentException(value.line(), "a template cannot write the secret leaf-list " + node.path());
         }
         writes.add(node);
@@ -238,7 +238,9 @@ final class ShapeCompiler {
 
     private Text text(SchemaNode leaf, String source, int line) {
         Text text = expressions.text(source, line, context, leaf);
-        if (text.expressions().isEmpty() && leaf.isSecret()) {
+        if (text.expressions().isEmpty() && leaf.isMarked()) {
+expressions.warnOfPlainSecret(leaf, line);
+} else if (text.expressions().isEmpty() && leaf.isSecret()) {
             throw new DocumentException(
                     line,
                     leaf.path() + " is a secret, and a template is not; take it from a secret leaf of the instance");

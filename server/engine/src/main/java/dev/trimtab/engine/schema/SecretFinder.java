@@ -1,0 +1,110 @@
+package dev.trimtab.engine.schema;
+
+import java.util.ArrayList;
+import com.google.common.collect.ArrayListMultimap;
+import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.HashSet;
+import dev.trimtab.engine.type.LeafType;
+import org.opendaylight.yangtools.yang.model.api.type.LeafrefTypeDefinition;
+import java.util.List;
+import com.google.common.collect.ListMultimap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Stream;
+/** Decides which leaves a model's settings make secret: those that they name, and all that repeat the value of one. For one use. */
+final class SecretFinder {
+
+    private static final Pattern PREDICATE_OR_PREFIX = Pattern.compile("\\[[^]]*]|[\\w.-]+:|\\s");
+    private static final Pattern DEREF = Pattern.compile("deref\\((.*)\\)(.*)");
+
+    private final Set<SchemaNode> found = new HashSet<>();
+
+    /** By the name of the leaf that they lead to. */
+    private final ListMultimap<String, SchemaNode> leafrefs = ArrayListMultimap.create();
+
+    private final Map<SchemaNode, Set<SchemaNode>> targets = new HashMap<>();
+
+    private SecretFinder() {}
+
+    static Set<SchemaNode> leaves(SchemaNode root, SecretPaths paths) {
+        var finder = new SecretFinder();
+        Set<SchemaNode> secret = named(root, paths.secret());
+        boolean byDefault = paths.defaults().orElse(false);
+        if (byDefault || !secret.isEmpty()) {
+            finder.walk(root, secret, named(root, paths.open()), false, byDefault);
+            List.copyOf(finder.found).forEach(finder::addCopies);
+            finder.found.removeIf(SchemaNode::isSecretInYang);
+        }
+        return Set.copyOf(finder.found);
+    }
+
+    private static Set<SchemaNode> named(SchemaNode root, Set<String> paths) {
+        return paths.stream().flatMap(path -> SecretPaths.find(root, path).stream()).collect(Collectors.toSet());
+    }
+
+    private void walk(SchemaNode parent, Set<SchemaNode> secret, Set<SchemaNode> open, boolean isInSecret, boolean byDefault) {
+        for (SchemaNode node : parent.children()) {
+            boolean isNamed = isInSecret || secret.contains(node);
+            boolean hasDefaults = byDefault && !open.contains(node);
+            if (node.kind() == SchemaNode.Kind.CONTAINER || node.kind() == SchemaNode.Kind.LIST) {
+                walk(node, secret, open, isNamed, hasDefaults);
+            } else if (isNamed || (hasDefaults && isTyped(node) && DefaultSecrets.has(node))) {
+                found.add(node);
+            } else if (isTyped(node)) {
+                references(node.type()).forEach(path -> leafrefs.put(path.substring(path.lastIndexOf('/') + 1), node));
+            }
+        }
+    }
+
+    private static boolean isTyped(SchemaNode node) {
+        return node.kind() == SchemaNode.Kind.LEAF || node.kind() == SchemaNode.Kind.LEAF_LIST;
+    }
+
+    /** OpenConfig has a value in {@code config} and in {@code state}, and a key refers to it. */
+    private void addCopies(SchemaNode leaf) {
+        SchemaNode parent = Objects.requireNonNull(leaf.parent());
+        List<SchemaNode> copies = new ArrayList<>();
+        leafrefs.get(leaf.name()).stream().filter(other -> targets(other).contains(leaf)).forEach(copies::add);
+        if (leaf.isKey()) {
+            targets(leaf).stream().filter(target -> parent.path().contains(target.path())).forEach(copies::add);
+        }
+        if (parent.name().equals("config") || parent.name().equals("state")) {
+            copies.addAll(SecretPaths.find(parent, "../config/" + leaf.name()));
+            copies.addAll(SecretPaths.find(parent, "../state/" + leaf.name()));
+        }
+        for (SchemaNode copy : copies) {
+            if (isTyped(copy) && found.add(copy)) {
+                addCopies(copy);
+            }
+        }
+    }
+
+    private Set<SchemaNode> targets(SchemaNode leaf) {
+        Set<SchemaNode> known = targets.get(leaf);
+        if (known == null) {
+            known = new HashSet<>();
+            targets.put(leaf, known); // before it is filled: references may form a cycle
+            if (isTyped(leaf)) {
+                known.addAll(references(leaf.type()).flatMap(path -> follow(leaf, path)).toList());
+            }
+        }
+        return known;
+    }
+
+    private Stream<SchemaNode> follow(SchemaNode leaf, String path) {
+        Matcher deref = DEREF.matcher(path);
+        return deref.matches()
+                ? follow(leaf, deref.group(1)).flatMap(via -> targets(via).stream()).flatMap(start -> SecretPaths.find(start, deref.group(2)).stream())
+                : SecretPaths.find(path.startsWith("/") ? leaf.root() : leaf, path).stream();
+    }
+
+    private static Stream<String> references(LeafType type) {
+        return type.definition() instanceof LeafrefTypeDefinition leafref
+                ? Stream.of(PREDICATE_OR_PREFIX.matcher(leafref.getPathStatement().getOriginalString()).replaceAll(""))
+                : type.members().stream().flatMap(SecretFinder::references);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.trimtab.engine.tree;
+
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import dev.trimtab.engine.schema.Instance;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.json.Mask;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+import java.util.regex.Pattern;
+import dev.trimtab.engine.json.SecretKeys;
+import java.util.stream.Stream;
+/** Takes marked secrets out of what is said about a backend. A device's refusal may repeat what it was sent. */
+public final class SecretText {
+
+    /** A shorter value is too often a word of the message. */
+    private static final int LENGTH_MIN = 4;
+
+    private SecretText() {}
+
+    /** The text without the secret keys in its paths, and without the marked values of a configuration. */
+    public static String masked(LoadedModel model, NormalizedNode configuration, String text) {
+        if (text.isEmpty() || !model.root().hasMarks()) {
+            return text;
+        }
+        String values = SecretLeaves.marked(Instance.root(model), configuration).stream()
+                .flatMap(leaf -> leaf.node() instanceof LeafSetNode<?> list ? list.body().stream() : Stream.of(leaf.node()))
+                .map(node -> node.body().toString())
+                .filter(value -> value.length() >= LENGTH_MIN && text.contains(value) && !Mask.TEXT.contains(value))
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|"));
+        String masked = SecretKeys.masked(model.root(), text);
+        return values.isEmpty() ? masked : masked.replaceAll("(?<![\\w/])(?:" + values + ")(?!\\w)", Mask.TEXT);
+    }
+}
