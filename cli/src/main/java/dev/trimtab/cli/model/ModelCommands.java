@@ -32,8 +32,9 @@ public final class ModelCommands {
                 models.verb(
                         "update",
                         "Fetches the current modules of a target's NETCONF device as a new model version, and previews the migration."));
-        ModelSecrets.declare(models.verb("secrets", "Marks an added model's passwords, keys and communities as secrets, also in the history."));
-remove(models.verb("remove", "Removes an added model that no target uses."));
+        ModelSecrets.declare(models.verb(
+                "secrets", "Marks an added model's passwords, keys and communities as secrets, also in the history."));
+        remove(models.verb("remove", "Removes an added model that no target uses."));
         models.verb(LocalCommands.compareModels());
     }
 

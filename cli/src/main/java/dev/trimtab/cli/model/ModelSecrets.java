@@ -1,23 +1,25 @@
 package dev.trimtab.cli.model;
 
-import dev.trimtab.client.ApiClient;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import dev.trimtab.cli.grammar.Declaration;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.cli.client.Call;
+import dev.trimtab.cli.grammar.Declaration;
+import dev.trimtab.client.ApiClient;
+import dev.trimtab.client.Json;
+import dev.trimtab.client.WrongInputException;
+import dev.trimtab.contract.common.OperationDto;
 import dev.trimtab.contract.models.ModelDto;
 import dev.trimtab.contract.models.ModelListDto;
 import dev.trimtab.contract.models.ModelsApi;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.contract.common.OperationDto;
-import java.util.Set;
 import dev.trimtab.contract.transactions.TransactionRequestDto;
 import dev.trimtab.contract.transactions.TransactionsApi;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
-import dev.trimtab.client.WrongInputException;
-import dev.trimtab.cli.client.Call;
-import dev.trimtab.client.Json;
+import java.util.stream.Collectors;
 
 /** {@code models secrets MODEL}. */
 final class ModelSecrets {
@@ -29,7 +31,8 @@ final class ModelSecrets {
 
     static void declare(Declaration secrets) {
         var name = secrets.argument("MODEL", "the model's name");
-        var version = secrets.optionalArgument("VERSION", "such as 2.1.0; default all, since the history has earlier ones", "");
+        var version = secrets.optionalArgument(
+                "VERSION", "such as 2.1.0; default all, since the history has earlier ones", "");
         var secret = secrets.repeatedOption("--secret PATH", SECRET);
         var open = secrets.repeatedOption("--public PATH", PUBLIC + "; also takes back a --secret");
         var declines = secrets.flag("--no-defaults", "leaves the known secrets of standards and vendors readable");
@@ -38,7 +41,7 @@ final class ModelSecrets {
                 throw new WrongInputException("a path cannot be both --secret and --public");
             }
             List<OperationDto> operations = added(api, name.get(), version.get()).stream()
-                    .map(model -> change(api, model, secret.get(), open.get(), declines.get()))
+                    .flatMap(model -> change(api, model, secret.get(), open.get(), declines.get()))
                     .toList();
             return Call.of(TransactionsApi.COMMIT_TRANSACTION).body(new TransactionRequestDto(operations));
         });
@@ -47,11 +50,14 @@ final class ModelSecrets {
     private static List<ModelDto> added(ApiClient api, String name, String version) {
         ModelListDto all = Call.of(ModelsApi.LIST_MODELS).send(api);
         if (!all.loadingOrEmpty().isEmpty()) {
-            throw new WrongInputException("models are still being loaded; try again when 'trimtab models' lists them all");
+            throw new WrongInputException(
+                    "models are still being loaded; try again when 'trimtab models' lists them all");
         }
         List<ModelDto> models = all.models().stream()
-                .filter(model -> model.name().equals(name) && (version.isEmpty() || model.version().equals(version)))
-                .filter(model -> !model.stateOr(Json.object()).path("origin").asText().equals("built-in"))
+                .filter(model -> model.name().equals(name)
+                        && (version.isEmpty() || model.version().equals(version)))
+                .filter(model ->
+                        !model.stateOr(Json.object()).path("origin").asText().equals("built-in"))
                 .toList();
         if (models.isEmpty()) {
             throw new WrongInputException("there is no added model '" + (name + " " + version).strip() + "'");
@@ -59,20 +65,27 @@ final class ModelSecrets {
         return models;
     }
 
-    private static OperationDto change(ApiClient api, ModelDto model, List<String> secret, List<String> open, boolean declines) {
+    private static Stream<OperationDto> change(
+            ApiClient api, ModelDto model, List<String> secret, List<String> open, boolean declines) {
         Set<String> secretPaths = paths(api, model, "secret-path");
         Set<String> publicPaths = paths(api, model, "public-path");
         secretPaths.addAll(secret);
         secret.forEach(publicPaths::remove);
         open.stream().filter(path -> !secretPaths.contains(path)).forEach(publicPaths::add);
         open.forEach(secretPaths::remove);
-        ObjectNode entry = Json.object().put("default-secrets", !declines);
-        secretPaths.forEach(entry.putArray("secret-path")::add);
-        publicPaths.forEach(entry.putArray("public-path")::add);
-        return new OperationDto("update", "system", null, ModelUpdate.entry(model), entry);
-    }
+        String entry = ModelUpdate.entry(model);
+return Stream.of(new OperationDto("update", "system", null, entry, Json.object().put("default-secrets", !declines)),
+ replace(entry + "/secret-path", secretPaths), replace(entry + "/public-path", publicPaths)); }
+
+private static OperationDto replace(String list, Set<String> paths) {
+ ArrayNode values = Json.object().arrayNode();
+ paths.forEach(values::add);
+ return paths.isEmpty() ? new OperationDto("delete", "system", null, list, null) : new OperationDto("replace", "system", null, list, values);
+}
 
     private static Set<String> paths(ApiClient api, ModelDto model, String setting) {
-        return ModelUpdate.setting(api, model, setting).map(JsonNode::asText).collect(Collectors.toCollection(TreeSet::new));
+        return ModelUpdate.setting(api, model, setting)
+                .map(JsonNode::asText)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -89,8 +89,7 @@ final class ModelUpdate {
 
     /** The values of a leaf-list in the model's entry. */
     static Stream<JsonNode> setting(ApiClient api, ModelDto model, String name) {
-        var path = new ConfigPath(
-                entry(model) + "/" + name);
+        var path = new ConfigPath(entry(model) + "/" + name);
         try {
             return Call.at(TargetsApi.GET_DATA, "system", path).json(api).valueStream();
         } catch (RefusedException e) {
@@ -101,5 +100,7 @@ final class ModelUpdate {
         }
     }
 
-static String entry(ModelDto model) { return "/system/models/model[name=" + model.name() + "][version=" + model.version() + "]"; }
+    static String entry(ModelDto model) {
+        return "/system/models/model[name=" + model.name() + "][version=" + model.version() + "]";
+    }
 }

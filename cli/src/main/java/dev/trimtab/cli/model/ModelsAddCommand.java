@@ -111,11 +111,11 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "refuses a model with faults; the default with files")
     private boolean strict;
 
-@Option(names = "--secret", paramLabel = "PATH", description = ModelSecrets.SECRET)
-private List<String> secretPaths = List.of();
+    @Option(names = "--secret", paramLabel = "PATH", description = ModelSecrets.SECRET)
+    private List<String> secretPaths = List.of();
 
-@Option(names = "--public", paramLabel = "PATH", description = ModelSecrets.PUBLIC)
-private List<String> publicPaths = List.of();
+    @Option(names = "--public", paramLabel = "PATH", description = ModelSecrets.PUBLIC)
+    private List<String> publicPaths = List.of();
 
     @Option(
             names = "--jar",
@@ -188,9 +188,13 @@ private List<String> publicPaths = List.of();
         if (!preferred.isEmpty()) {
             preferred.forEach(body.putArray("preferred-module")::add);
         }
-        if (!secretPaths.isEmpty()) { secretPaths.stream().distinct().forEach(body.putArray("secret-path")::add); }
-if (!publicPaths.isEmpty()) { publicPaths.stream().distinct().forEach(body.putArray("public-path")::add); }
-body.remove("quirk");
+        if (!secretPaths.isEmpty()) {
+            secretPaths.stream().distinct().forEach(body.putArray("secret-path")::add);
+        }
+        if (!publicPaths.isEmpty()) {
+            publicPaths.stream().distinct().forEach(body.putArray("public-path")::add);
+        }
+        body.remove("quirk");
         Stream.concat(quirks.stream(), isLenient ? Stream.of(LENIENT) : Stream.empty())
                 .distinct()
                 .forEach(quirk -> body.withArrayProperty("quirk").add(quirk));

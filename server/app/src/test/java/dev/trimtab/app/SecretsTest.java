@@ -448,4 +448,29 @@ class SecretsTest {
                 .as("the same secret elsewhere")
                 .isNotEqualTo(tag(FRONT + "/code"));
     }
+
+    @Test
+    void markHidesEntriesFromAStreamThatIsOpenAndFromEveryQuery() {
+        ok("admin", "PUT", "/api/v1/models/traps/1.0.0", """
+     {"source": [{"file-name": "traps.yang", "implemented": true, "text": "module traps { namespace urn:t; prefix t; \
+     list host { key id; leaf id { type string; } leaf used { type leafref { path ../community/name; } } \
+     list community { key name; leaf name { type string; } } } }"}]}""");
+        ok("admin", "POST", "/api/v1/targets", "{'name': 'agent', 'model': 'traps', 'version': '1.0.0'}");
+        String agent = "/api/v1/targets/agent/";
+        ok("admin", "PUT", agent + "data?path=/host[id=a]", "{'community': [{'name': 'hush-1'}]}");
+        OpenStream stream = OpenStream.open(channel, "olga", "agent", Encoding.JSON_IETF, "/host");
+        assertThat(stream.present()).contains("hush-1");
+
+        ok("admin", "PUT", "/system/v1.0.x/system/system/models/model/traps/1.0.0/secret-path", "['/host/community']");
+        ok("admin", "PUT", agent + "data?path=/host[id=a]", "{'used': 'hush-2', 'community': [{'name': 'hush-2'}]}");
+
+        assertThat(stream.next()).contains("used").doesNotContain("hush");
+        for (String query : List.of(
+                "blame", "diff?from=1", "pick-list?path=/host[id=a]/used", "data?path=/host&fields=community")) {
+            assertThat(seen("admin", agent + query)).as(query).contains("hush");
+            assertThat(seen("olga", agent + query)).as(query).doesNotContain("hush");
+        }
+        assertThat(seen("olga", "/api/v1/transactions?target=agent&path=/host[id=a]/community[name=hush-2]"))
+                .isEqualTo(seen("olga", "/api/v1/transactions?target=agent&path=/host[id=a]/community[name=guess]"));
+    }
 }

@@ -155,7 +155,9 @@ final class FolderModels implements AutoCloseable {
     }
 
     private void add(Path file, Collection<ModelSettings> settings) throws RefusedFileException {
-        List<Operation> operations = settings.stream().map(one -> ModelOperations.add(services.models(), one)).toList();
+        List<Operation> operations = settings.stream()
+                .map(one -> ModelOperations.add(services.models(), one))
+                .toList();
         try {
             commit(operations, "file " + name(file));
         } catch (TargetLockedException e) {

@@ -107,7 +107,7 @@ public final class ModelPlugins implements Plugins, AutoCloseable {
         if (present != null
                 && present.settings().equals(settings)
                 && served.filter(present.link().model()::equals).isPresent()) {
-shown.showSecrets(id);
+            shown.showSecrets(id);
             return;
         }
         unbind(id);

@@ -119,7 +119,14 @@ final class BackendController implements Controller {
         this.connection = requireNonNull(settings.backends().get(name));
         this.shared = shared;
         this.turn = shared.resyncs().turn();
-        this.report = new StateReport(state, name, shared.clock(), text -> shared.targets().findLoaded(settings.target()).map(view -> view.snapshot().masked(text)).orElse(text));
+        this.report = new StateReport(
+                state,
+                name,
+                shared.clock(),
+                text -> shared.targets()
+                        .findLoaded(settings.target())
+                        .map(view -> view.snapshot().masked(text))
+                        .orElse(text));
         this.accounting = new Accounting(report);
         this.hold = shared.holds().of(id, connection, report);
         this.lateSets = new LateSets(shared.clock(), connection.requestTimeout());

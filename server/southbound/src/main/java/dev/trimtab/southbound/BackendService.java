@@ -1,6 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.engine.json.SecretKeys;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.trimtab.claims.ClaimIndex;
@@ -19,6 +18,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.core.transaction.TransactionService;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
@@ -210,12 +210,26 @@ public final class BackendService {
                             new BackendId(target, BackendId.DEFAULT),
                             "the backend is new, so it is not known what this overwrites there; add the target by itself first"));
         }
-        VisibleTarget whole = backends.drives(target) ? reads.find(principal, Action.READ, target).filter(visible -> visible.visibility().isUniform()).orElse(null) : null;
-if (whole != null && change.edits().stream().anyMatch(edit -> VisibleEdits.isPlaceholder(whole.model(), edit))) {
- return List.of(BackendPreview.unknown(BackendId.of(target), "the change has secrets that you may not see"));
-}
-return whole != null && !(change.edits().isEmpty() && change.ownedLists().isEmpty())
-                ? backends.previews(target, isUndo && !change.lineage().isUndo() ? change.with(Lineage.UNDO) : change).stream().map(one -> new BackendPreview(one.backend(), one.system(), one.outcome(), whole.view().snapshot().masked(one.text()))).toList()
+        VisibleTarget whole = backends.drives(target)
+                ? reads.find(principal, Action.READ, target)
+                        .filter(visible -> visible.visibility().isUniform())
+                        .orElse(null)
+                : null;
+        if (whole != null
+                && change.edits().stream().anyMatch(edit -> VisibleEdits.isPlaceholder(whole.model(), edit))) {
+            return List.of(BackendPreview.unknown(BackendId.of(target), "the change has secrets that you may not see"));
+        }
+        return whole != null
+                        && !(change.edits().isEmpty() && change.ownedLists().isEmpty())
+                ? backends
+                        .previews(target, isUndo && !change.lineage().isUndo() ? change.with(Lineage.UNDO) : change)
+                        .stream()
+                        .map(one -> new BackendPreview(
+                                one.backend(),
+                                one.system(),
+                                one.outcome(),
+                                whole.view().snapshot().masked(one.text())))
+                        .toList()
                 : List.of();
     }
 
@@ -280,7 +294,8 @@ return whole != null && !(change.edits().isEmpty() && change.ownedLists().isEmpt
     /** A value that does not fit the model can be neither cut nor masked. */
     private static boolean isShown(VisibleTarget visible, Edit unfit) {
         SchemaNode node = PathResolver.resolve(visible.model(), unfit.path()).schema();
-        return visible.isWhole() && visible.visibility().visible(unfit.path())
+        return visible.isWhole()
+                && visible.visibility().visible(unfit.path())
                 && (!node.hasSecrets() || ReportedDrift.isDescription(unfit, node));
     }
 
@@ -396,12 +411,23 @@ return whole != null && !(change.edits().isEmpty() && change.ownedLists().isEmpt
         }
         DeviceConfiguration found = read(visible, backend);
         return new ImportPreview(
-                found.seen(visible.model(), visible.visibility()), found.foreign().stream().map(one -> masked(visible.model().root(), one)).toList(), deleted(found, visible)); }
+                found.seen(visible.model(), visible.visibility()),
+                found.foreign().stream()
+                        .map(one -> masked(visible.model().root(), one))
+                        .toList(),
+                deleted(found, visible));
+    }
 
-private static Violation masked(SchemaNode root, Violation foreign) {
- boolean isSecret = SecretKeys.areIn(root, foreign.path()) || root.descendant(foreign.path()).filter(SchemaNode::hasMarks).isPresent();
- return new Violation(SecretKeys.masked(root, foreign.path()), foreign.rule(), isSecret ? null : foreign.value(), SecretKeys.masked(root, foreign.message()), foreign.appTag());
-}
+    private static Violation masked(SchemaNode root, Violation foreign) {
+        boolean isSecret = SecretKeys.areIn(root, foreign.path())
+                || root.descendant(foreign.path()).filter(SchemaNode::hasMarks).isPresent();
+        return new Violation(
+                SecretKeys.masked(root, foreign.path()),
+                foreign.rule(),
+                isSecret ? null : foreign.value(),
+                SecretKeys.masked(root, foreign.message()),
+                foreign.appTag());
+    }
 
     /**
      * Makes all that a backend has the target's configuration.

@@ -1,7 +1,5 @@
 package dev.trimtab.southbound;
 
-import dev.trimtab.engine.schema.SecretPaths;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +17,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -104,9 +104,13 @@ final class ConfiguredRouter implements AutoCloseable {
     }
 
     /** Makes paths secret until the router is closed. */
-void mark(String... paths) { MODELS.require(new ModelId("net", "1.0.0")).model().mark(new SecretPaths(Optional.empty(), Set.of(paths), Set.of())); }
+    void mark(String... paths) {
+        MODELS.require(new ModelId("net", "1.0.0"))
+                .model()
+                .mark(new SecretPaths(Optional.empty(), Set.of(paths), Set.of()));
+    }
 
-static String json(String text) {
+    static String json(String text) {
         return text.replace('\'', '"');
     }
 
@@ -223,6 +227,6 @@ static String json(String text) {
     public void close() {
         southbound.close();
         server.close();
-mark();
+        mark();
     }
 }

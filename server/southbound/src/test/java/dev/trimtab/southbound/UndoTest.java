@@ -367,18 +367,22 @@ class UndoTest {
         assertThat(router.device().at("/net/host")).isEqualTo("\"theirs\"");
     }
 
-@Test
-void markedSecretsAreDeliveredComparedAndGivenBackButNotShown() {
- router.mark("/net/host", "/net/port/name");
- assertThat(router.preview(update("/net/host", "'hush'"))).contains("/net/host is \"(secret)\"").doesNotContain("r1", "hush");
- CommitResult change = router.set("/net", "{'host':'hush','port':[{'name':'new'}]}");
- assertThat(router.result(change).status()).isEqualTo(Status.APPLIED);
- assertThat(router.device().at("/net/host")).isEqualTo("\"hush\"");
- assertAsItWas(router.undo(change));
+    @Test
+    void markedSecretsAreDeliveredComparedAndGivenBackButNotShown() {
+        router.mark("/net/host", "/net/port/name");
+        assertThat(router.preview(update("/net/host", "'hush'")))
+                .contains("/net/host is \"(secret)\"")
+                .doesNotContain("r1", "hush");
+        CommitResult change = router.set("/net", "{'host':'hush','port':[{'name':'new'}]}");
+        assertThat(router.result(change).status()).isEqualTo(Status.APPLIED);
+        assertThat(router.device().at("/net/host")).isEqualTo("\"hush\"");
+        assertAsItWas(router.undo(change));
 
- router.importAll();
- router.device().configure(PORT + "/mtu", "1400");
- assertThat(router.drift()).containsExactly(PORT + "/mtu");
- assertThat(router.result(router.undo(router.set(PORT + "/mtu", "9000"))).message()).contains("/net/port[name=(secret)]/mtu").doesNotContain("mgmt");
-}
+        router.importAll();
+        router.device().configure(PORT + "/mtu", "1400");
+        assertThat(router.drift()).containsExactly(PORT + "/mtu");
+        assertThat(router.result(router.undo(router.set(PORT + "/mtu", "9000"))).message())
+                .contains("/net/port[name=(secret)]/mtu")
+                .doesNotContain("mgmt");
+    }
 }

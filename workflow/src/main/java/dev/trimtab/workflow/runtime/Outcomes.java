@@ -1,14 +1,13 @@
 package dev.trimtab.workflow.runtime;
 
-import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.history.History;
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Problem;

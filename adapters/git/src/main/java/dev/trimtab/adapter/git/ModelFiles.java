@@ -46,7 +46,8 @@ final class ModelFiles implements Translation {
     private static boolean isSplit(SchemaNode node, Kind kind) {
         return node.kind() == kind
                 && node.config()
-                && !node.isSecret() && !node.isSecretList()
+                && !node.isSecret()
+                && !node.isSecretList()
                 && node.equals(Objects.requireNonNull(node.parent()).child(node.name()));
     }
 

@@ -76,13 +76,14 @@ public final class PolicyAuthorizer implements AlarmAuthorizer {
     @Override
     public PolicyDecision decide(Principal principal, Action action, TargetId target) {
         Optional<LoadedModel> model = targets.findLoaded(target).map(TargetView::model);
-PolicyDecision decision = byRoles(principal, action, target, model);
-return action == Action.READ && model.isPresent() && model.get().root().hasSecretLists()
-  ? decision.withoutSecretKeys(model.get().root(), decide(principal, Action.REVEAL, target)) : decision;
-}
+        PolicyDecision decision = byRoles(principal, action, target, model);
+        return action == Action.READ && model.isPresent() && model.get().root().hasSecretLists()
+                ? decision.withoutSecretKeys(model.get().root(), decide(principal, Action.REVEAL, target))
+                : decision;
+    }
 
-private PolicyDecision byRoles(Principal principal, Action action, TargetId target, Optional<LoadedModel> model) {
-InForce now = present();
+    private PolicyDecision byRoles(Principal principal, Action action, TargetId target, Optional<LoadedModel> model) {
+        InForce now = present();
         var asked = new Asked(principal.subject(), principal.groups(), action, target, model.map(LoadedModel::id));
         @Nullable PolicyDecision known = now.decisions().getIfPresent(asked);
         if (known != null) {

@@ -161,7 +161,10 @@ final class CoreRoutes {
         routes.handle(IdentityApi.REVOKE_TOKEN, accounts::revokeToken);
         routes.answerJson(
                 IdentityApi.LIST_AUDIT_EVENTS,
-                new AuditResource(services.base().audit(), services.kernel().reads(), services.kernel().models())::list);
+                new AuditResource(
+                        services.base().audit(),
+                        services.kernel().reads(),
+                        services.kernel().models())::list);
     }
 
     private void targets() {

@@ -1,6 +1,5 @@
 package dev.trimtab.core.admission;
 
-import dev.trimtab.model.TargetId;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.Source;
 import dev.trimtab.core.candidate.Candidate;
@@ -13,6 +12,7 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,9 +69,11 @@ public final class AdmissionChain {
     }
 
     /** As {@link AdmissionCheck#copiesOf}, for all checks. */
-public List<String> copiesOf(List<TargetId> some) { return checks.stream().flatMap(check -> check.copiesOf(some).stream()).toList(); }
+    public List<String> copiesOf(List<TargetId> some) {
+        return checks.stream().flatMap(check -> check.copiesOf(some).stream()).toList();
+    }
 
-private List<RulePaths> rules(@Nullable NormalizedNode system) {
+    private List<RulePaths> rules(@Nullable NormalizedNode system) {
         return checks.stream().flatMap(check -> check.rules(system).stream()).toList();
     }
 

@@ -1,9 +1,9 @@
 package dev.trimtab.core.admission;
 
-import dev.trimtab.model.TargetId;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +42,10 @@ public interface AdmissionCheck {
     }
 
     /** Where its feature has put the values of these targets outside the store: a sentence for each place. */
-default List<String> copiesOf(List<TargetId> targets) { return List.of(); }
+    default List<String> copiesOf(List<TargetId> targets) {
+        return List.of();
+    }
 
-/** Called on the caller's thread when its denial has refused a command that was no dry run. */
+    /** Called on the caller's thread when its denial has refused a command that was no dry run. */
     default void denied(Failure failure) {}
 }

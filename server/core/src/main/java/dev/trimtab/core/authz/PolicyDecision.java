@@ -1,15 +1,15 @@
 package dev.trimtab.core.authz;
 
-import org.jspecify.annotations.Nullable;
-import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.core.authz.PathRule.Effect;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Annotations;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A policy's answer for one principal, one action and one target: what each of the principal's roles grants.
@@ -36,13 +36,15 @@ public final class PolicyDecision {
 
     private final @Nullable Secrets secrets;
 
-/** A model with secret keys, and the right to reveal them. */
-private record Secrets(SchemaNode root, PolicyDecision revealed) {}
+    /** A model with secret keys, and the right to reveal them. */
+    private record Secrets(SchemaNode root, PolicyDecision revealed) {}
 
-private PolicyDecision(List<Grant> grants, boolean isEverything) { this(grants, isEverything, null); }
+    private PolicyDecision(List<Grant> grants, boolean isEverything) {
+        this(grants, isEverything, null);
+    }
 
-private PolicyDecision(List<Grant> grants, boolean isEverything, @Nullable Secrets secrets) {
-this.secrets = secrets;
+    private PolicyDecision(List<Grant> grants, boolean isEverything, @Nullable Secrets secrets) {
+        this.secrets = secrets;
         this.grants = grants;
         this.isEverything = isEverything;
     }
@@ -66,22 +68,28 @@ this.secrets = secrets;
     }
 
     /** The same for a reader, who has no access to a path with a secret key that is not revealed. The nodes above it keep theirs. */
-public PolicyDecision withoutSecretKeys(SchemaNode root, PolicyDecision revealed) {
- return revealed.isEverything ? this : new PolicyDecision(grants, isEverything, new Secrets(root, revealed));
-}
+    public PolicyDecision withoutSecretKeys(SchemaNode root, PolicyDecision revealed) {
+        return revealed.isEverything ? this : new PolicyDecision(grants, isEverything, new Secrets(root, revealed));
+    }
 
-/** Whether a path has a secret key that the reader may not see. */
-public boolean hidesKeyOf(Path path) {
- return secrets != null && SecretKeys.hiddenEntry(secrets.root(), path, secrets.revealed()::allows).isPresent();
-}
+    /** Whether a path has a secret key that the reader may not see. */
+    public boolean hidesKeyOf(Path path) {
+        return secrets != null
+                && SecretKeys.hiddenEntry(secrets.root(), path, secrets.revealed()::allows)
+                        .isPresent();
+    }
 
-/** A path without secret keys, unless the reader may see them all. */
-public Path masked(Path path) { return secrets == null ? path : SecretKeys.masked(secrets.root(), path); }
+    /** A path without secret keys, unless the reader may see them all. */
+    public Path masked(Path path) {
+        return secrets == null ? path : SecretKeys.masked(secrets.root(), path);
+    }
 
-/** The same for the paths in a text. */
-public String masked(String text) { return secrets == null ? text : SecretKeys.masked(secrets.root(), text); }
+    /** The same for the paths in a text. */
+    public String masked(String text) {
+        return secrets == null ? text : SecretKeys.masked(secrets.root(), text);
+    }
 
-public List<Grant> grants() {
+    public List<Grant> grants() {
         return grants;
     }
 
@@ -107,9 +115,11 @@ public List<Grant> grants() {
      * @return never {@code ALL} where a part is denied; {@code SOME} where the rules below differ, although the tree may hold
      *     no node that they speak of, and where only several roles together allow all of it
      */
-    public Access access(Path path) { return hidesKeyOf(path) ? Access.NONE : granted(path); }
+    public Access access(Path path) {
+        return hidesKeyOf(path) ? Access.NONE : granted(path);
+    }
 
-private Access granted(Path path) {
+    private Access granted(Path path) {
         if (isEverything) {
             return Access.ALL;
         }

@@ -1,16 +1,12 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.core.authz.Authorizer;
-import dev.trimtab.core.command.Command;
-import dev.trimtab.engine.schema.Instance;
-import dev.trimtab.core.command.Lineage;
-import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.tree.SecretLeaves;
-import dev.trimtab.core.authz.Source;
-import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.core.authz.Action;
+import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.authz.PolicyDecision;
+import dev.trimtab.core.authz.Source;
+import dev.trimtab.core.command.Command;
+import dev.trimtab.core.command.Lineage;
 import dev.trimtab.core.command.MistakesException;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.command.Operation;
@@ -22,8 +18,12 @@ import dev.trimtab.core.port.plugin.Plugins;
 import dev.trimtab.core.target.catalog.DenyCheck;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.memory.WorkingMemory;
+import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.engine.validation.Link;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -49,7 +49,7 @@ public final class CandidateBuilder {
 
     private final WorkingTrees trees;
     private final Plugins plugins;
-private final Authorizer authorizer;
+    private final Authorizer authorizer;
 
     private final PendingCommand pending;
     private final WorkingTree.BaseSnapshot systemBase;
@@ -74,7 +74,7 @@ private final Authorizer authorizer;
     public CandidateBuilder(Catalogs catalogs, WorkingTrees trees, PendingCommand pending, Mistakes mistakes) {
         this.trees = trees;
         this.plugins = catalogs.plugins();
-this.authorizer = catalogs.authorizer();
+        this.authorizer = catalogs.authorizer();
 
         this.pending = pending;
         this.mistakes = mistakes;
@@ -137,7 +137,8 @@ this.authorizer = catalogs.authorizer();
                 parts,
                 reads,
                 links.readsAllTargets() || links.reads().containsKey(TargetId.SYSTEM),
-                models, models.told(notices));
+                models,
+                models.told(notices));
     }
 
     /** References between targets are checked last, on what all targets come to. */
@@ -199,26 +200,41 @@ this.authorizer = catalogs.authorizer();
         mistakes.failIfAny(tree.target());
         var draft = new TargetDraft(
                 tree.baseSnapshot(), targets.migrating(tree.target()), own, trees.usedValues(), mistakes);
-draft.keepEntriesHiddenFrom(author(tree));
-if (targets.migrating(tree.target()).filter(begun -> begun.root().isEmpty()).isPresent()) { requireNoHiddenEntries(trees.require(tree.target())); }
-drafts.put(tree.target(), draft); return draft; }
+        draft.keepEntriesHiddenFrom(author(tree));
+        if (targets.migrating(tree.target())
+                .filter(begun -> begun.root().isEmpty())
+                .isPresent()) {
+            requireNoHiddenEntries(trees.require(tree.target()));
+        }
+        drafts.put(tree.target(), draft);
+        return draft;
+    }
 
-/** What the source of the command's values sees of secret keys. Those of an undo, an import and Git's plans are made from all entries. */
-private Visibility author(WorkingTree tree) {
- Command command = pending.command();
- SchemaNode root = tree.served().model().root();
- Lineage lineage = command.lineageAt(tree.target());
- return !root.hasSecretLists() || !command.mustPass(Check.RIGHTS) || command.is(Source.Trait.FROM_FILES) || lineage.importedFrom() != null || !lineage.undone().equals(Revision.NONE)
-   ? Visibility.ALL : authorizer.visibility(PolicyDecision.EVERYTHING, command.principal(), tree.target(), root);
-}
+    /** What the source of the command's values sees of secret keys. Those of an undo, an import and Git's plans are made from all entries. */
+    private Visibility author(WorkingTree tree) {
+        Command command = pending.command();
+        SchemaNode root = tree.served().model().root();
+        Lineage lineage = command.lineageAt(tree.target());
+        return !root.hasSecretLists()
+                        || !command.mustPass(Check.RIGHTS)
+                        || command.is(Source.Trait.FROM_FILES)
+                        || lineage.importedFrom() != null
+                        || !lineage.undone().equals(Revision.NONE)
+                ? Visibility.ALL
+                : authorizer.visibility(PolicyDecision.EVERYTHING, command.principal(), tree.target(), root);
+    }
 
-/** A replace that brings another model cannot keep them. */
-private void requireNoHiddenEntries(WorkingTree old) {
- NormalizedNode root = old.baseSnapshot().root();
- if (root != null && !SecretLeaves.hiddenEntries(Instance.root(old.served().model()), root, author(old)).isEmpty()) {
-   throw new Failure.FailedPrecondition("this replace would delete entries of target " + old.target() + " whose keys are secrets that you may not see; migrate the target first").asException();
- }
-}
+    /** A replace that brings another model cannot keep them. */
+    private void requireNoHiddenEntries(WorkingTree old) {
+        NormalizedNode root = old.baseSnapshot().root();
+        if (root != null
+                && !SecretLeaves.hiddenEntries(Instance.root(old.served().model()), root, author(old))
+                        .isEmpty()) {
+            throw new Failure.FailedPrecondition("this replace would delete entries of target " + old.target()
+                            + " whose keys are secrets that you may not see; migrate the target first")
+                    .asException();
+        }
+    }
 
     private void finish(TargetDraft draft) {
         WorkingTree tree = draft.baseSnapshot().tree();

@@ -1,16 +1,17 @@
 package dev.trimtab.core.candidate;
 
 import com.google.common.collect.Iterables;
-import java.util.List;
+import com.google.common.collect.Sets;
+import com.google.common.collect.Streams;
+import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.MarkedSecrets;
-import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.schema.SecretPaths;
-import java.util.Set;
-import com.google.common.collect.Sets;
-import java.util.stream.Stream;
-import com.google.common.collect.Streams;
 import dev.trimtab.model.Violation;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /**
  * A change of what a model's settings make secret.
  *
@@ -21,18 +22,30 @@ record Marking(LoadedModel model, SecretPaths known, MarkedSecrets before, Marke
     private static final int LISTED_MAX = 20;
 
     /** A mistyped path would hide nothing. It is enough that one of the model's other versions has the node. */
-Stream<Violation> violations(List<LoadedModel> versions) {
+    Stream<Violation> violations(List<LoadedModel> versions) {
         SecretPaths paths = after.settings();
-        return Stream.concat(violations("secret-path", Sets.difference(paths.secret(), known.secret())),
-                violations("public-path", Sets.difference(paths.open(), known.open()))).filter(one -> versions.stream().allMatch(other -> SecretPaths.find(other.root(), String.valueOf(one.value())).isEmpty()));
+        return Stream.concat(
+                        violations("secret-path", Sets.difference(paths.secret(), known.secret())),
+                        violations("public-path", Sets.difference(paths.open(), known.open())))
+                .filter(one -> versions.stream()
+                        .allMatch(other -> SecretPaths.find(other.root(), String.valueOf(one.value()))
+                                .isEmpty()));
     }
 
     private Stream<Violation> violations(String setting, Set<String> paths) {
-        return unmatched(paths).map(path -> new Violation(ModelCatalog.entry(model.id()).child(setting), "secret", path, "the model has no node " + path, null));
+        return unmatched(paths)
+                .map(path -> new Violation(
+                        ModelCatalog.entry(model.id()).child(setting),
+                        "secret",
+                        path,
+                        "the model has no node " + path,
+                        null));
     }
 
     private Stream<String> unmatched(Set<String> paths) {
-        return paths.stream().filter(path -> SecretPaths.find(model.root(), path).isEmpty()).sorted();
+        return paths.stream()
+                .filter(path -> SecretPaths.find(model.root(), path).isEmpty())
+                .sorted();
     }
 
     /** What its author is told. */
@@ -40,12 +53,18 @@ Stream<Violation> violations(List<LoadedModel> versions) {
         return Streams.concat(
                 listed("these leaves become secret", after.beyond(before)),
                 listed("these leaves become readable, also in the history", before.beyond(after)),
-                listed("these secret paths of another version name no node in this one", unmatched(after.settings().secret()).toList()));
+                listed(
+                        "these secret paths of another version name no node in this one",
+                        unmatched(after.settings().secret()).toList()));
     }
 
     private Stream<String> listed(String what, List<String> paths) {
-        String more = paths.size() > LISTED_MAX ? " and " + (paths.size() - LISTED_MAX) + " more; 'trimtab models show' lists the secret ones" : "";
-        return paths.isEmpty() ? Stream.empty()
-                : Stream.of("model " + model.id() + ": " + what + ": " + String.join(", ", Iterables.limit(paths, LISTED_MAX)) + more);
+        String more = paths.size() > LISTED_MAX
+                ? " and " + (paths.size() - LISTED_MAX) + " more; 'trimtab models show' lists the secret ones"
+                : "";
+        return paths.isEmpty()
+                ? Stream.empty()
+                : Stream.of("model " + model.id() + ": " + what + ": "
+                        + String.join(", ", Iterables.limit(paths, LISTED_MAX)) + more);
     }
 }

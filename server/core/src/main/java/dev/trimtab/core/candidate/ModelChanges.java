@@ -1,13 +1,12 @@
 package dev.trimtab.core.candidate;
 
-import java.util.ArrayList;
-import dev.trimtab.engine.schema.LoadedModel;
-import dev.trimtab.engine.schema.MarkedSecrets;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.catalog.ModelBounds;
 import dev.trimtab.core.target.catalog.ModelCatalog;
+import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.MarkedSecrets;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.yang.LoadChecks;
@@ -16,6 +15,7 @@ import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Violation;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class ModelChanges {
 
     private final List<String> notices = new ArrayList<>();
 
-private record Added(ServedModel served, ModelSettings settings) {}
+    private record Added(ServedModel served, ModelSettings settings) {}
 
     /**
      * No changes yet.
@@ -93,25 +93,34 @@ private record Added(ServedModel served, ModelSettings settings) {}
             refuse(id, "what makes a model is fixed once it is added; add another version");
         } else if (present.isPresent()) {
             ServedModel served = models.require(id);
-add(served, settings, served.model().root().marks());
+            add(served, settings, served.model().root().marks());
         } else if (models.isBuiltIn(id)) {
             refuse(id, "the model is built in; add another version");
         } else if (isWithinBounds(description)) {
             answers.find(new LoadModel(description, new LoadChecks(bounds.nodesMax(), true)))
                     .ifPresent(served -> {
-served.model().mark(settings.secrets()); // only this candidate has it so far
-add(served, settings, MarkedSecrets.NONE); }); } }
+                        served.model().mark(settings.secrets()); // only this candidate has it so far
+                        add(served, settings, MarkedSecrets.NONE);
+                    });
+        }
+    }
 
-private void add(ServedModel served, ModelSettings settings, MarkedSecrets before) {
- LoadedModel model = served.model();
- var marking = new Marking(model, models.secrets(model.id()), before, model.secretsOf(settings.secrets()));
- marking.violations(models.all().stream().map(ServedModel::model).filter(other -> other.id().name().equals(model.id().name())).toList()).forEach(violations::add);
- marking.notices().forEach(notices::add);
- changed.put(model.id(), Optional.of(new Added(served, settings)));
-}
+    private void add(ServedModel served, ModelSettings settings, MarkedSecrets before) {
+        LoadedModel model = served.model();
+        var marking = new Marking(model, models.secrets(model.id()), before, model.secretsOf(settings.secrets()));
+        marking.violations(models.all().stream()
+                        .map(ServedModel::model)
+                        .filter(other -> other.id().name().equals(model.id().name()))
+                        .toList())
+                .forEach(violations::add);
+        marking.notices().forEach(notices::add);
+        changed.put(model.id(), Optional.of(new Added(served, settings)));
+    }
 
-/** Adds what becomes secret, or readable. */
-Notices told(Notices others) { return others.withWarnings(notices); }
+    /** Adds what becomes secret, or readable. */
+    Notices told(Notices others) {
+        return others.withWarnings(notices);
+    }
 
     private boolean isWithinBounds(ModelDescription description) {
         int sources = description.sources().size();

@@ -1,14 +1,14 @@
 package dev.trimtab.core.candidate;
 
-import dev.trimtab.engine.tree.KeptEntries;
-import dev.trimtab.engine.json.Visibility;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.KeptEntries;
 import dev.trimtab.engine.tree.KeptSecrets;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
@@ -40,7 +40,7 @@ public final class TargetDraft {
     private final Set<TargetId> recipients = new HashSet<>();
 
     private List<Step> steps;
-private Visibility author = Visibility.ALL;
+    private Visibility author = Visibility.ALL;
     private Consumer<TreeDraft> output = _ -> {};
     private @Nullable List<Step> withAllocations;
     private @Nullable ValidatedChange validated;
@@ -68,9 +68,11 @@ private Visibility author = Visibility.ALL;
         return model;
     }
 
-    void keepEntriesHiddenFrom(Visibility visibility) { author = visibility; }
+    void keepEntriesHiddenFrom(Visibility visibility) {
+        author = visibility;
+    }
 
-List<Step> steps() {
+    List<Step> steps() {
         return steps;
     }
 
@@ -165,14 +167,19 @@ List<Step> steps() {
     }
 
     private void executeKeeping(Step step, TreeDraft draft) {
- KeptEntries kept = step instanceof Step.Write write && write.operation() instanceof Operation.Replace && write.at().schema().hasSecretLists()
-   ? KeptEntries.of(draft, model, write.at(), author) : null;
- execute(step, model, draft);
- List<Violation> lost = kept == null ? List.of() : kept.restore();
- if (!lost.isEmpty()) { throw new Failure.Invalid(step.operation().target(), lost).asException(); }
-}
+        KeptEntries kept = step instanceof Step.Write write
+                        && write.operation() instanceof Operation.Replace
+                        && write.at().schema().hasSecretLists()
+                ? KeptEntries.of(draft, model, write.at(), author)
+                : null;
+        execute(step, model, draft);
+        List<Violation> lost = kept == null ? List.of() : kept.restore();
+        if (!lost.isEmpty()) {
+            throw new Failure.Invalid(step.operation().target(), lost).asException();
+        }
+    }
 
-static void execute(Step step, LoadedModel model, TreeDraft draft) {
+    static void execute(Step step, LoadedModel model, TreeDraft draft) {
         switch (step) {
             case Step.Remove remove -> TreeEdits.delete(draft, model, remove.pattern());
             case Step.Check check -> check.requireHolds(model, draft);

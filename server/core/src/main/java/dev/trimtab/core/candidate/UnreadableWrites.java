@@ -43,7 +43,8 @@ public final class UnreadableWrites {
             if (!reader.allows(at.path())) {
                 unreadable.add(at.path());
             } else if (node != null) {
-SecretLeaves.hiddenEntries(at, node, visibility).forEach(entry -> unreadable.add(entry.instance().path()));
+                SecretLeaves.hiddenEntries(at, node, visibility)
+                        .forEach(entry -> unreadable.add(entry.instance().path()));
                 SecretLeaves.in(at, node).stream()
                         .filter(secret -> !Mask.isIn(secret.node())
                                 && !visibility.reveals(secret.instance().path()))

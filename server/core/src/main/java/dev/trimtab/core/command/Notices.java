@@ -34,7 +34,9 @@ public record Notices(List<String> warnings, List<Transfer> transfers, List<Inef
         return withWarnings(List.of(warning));
     }
 
-public Notices withWarnings(List<String> more) {
- return more.isEmpty() ? this : new Notices(Stream.concat(warnings.stream(), more.stream()).toList(), transfers, ineffective);
-}
+    public Notices withWarnings(List<String> more) {
+        return more.isEmpty()
+                ? this
+                : new Notices(Stream.concat(warnings.stream(), more.stream()).toList(), transfers, ineffective);
+    }
 }

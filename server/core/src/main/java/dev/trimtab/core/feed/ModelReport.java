@@ -1,11 +1,10 @@
 package dev.trimtab.core.feed;
 
-import com.google.common.collect.Iterables;
-import dev.trimtab.engine.schema.MarkedSecrets;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.schema.MarkedSecrets;
 import dev.trimtab.engine.schema.ModuleInfo;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
@@ -27,7 +26,7 @@ import java.util.Map;
 /** Shows the models and how their code is, under {@code /system/models} of the target {@code system}. Thread-safe. */
 public final class ModelReport {
     private static final int REASON_MAX = 1024;
-private static final int SECRETS_MAX = 10_000;
+    private static final int SECRETS_MAX = 10_000;
     private static final Path MODELS = Path.parse("/system/models");
     private static final String MODULE = "trimtab-system:";
 
@@ -63,19 +62,25 @@ private static final int SECRETS_MAX = 10_000;
     }
 
     /** Shows what a model's settings make secret now. */
-public void showSecrets(ModelId id) {
- Path list = entry(id).child("state").child("secret");
- models.findLoaded(id).ifPresent(served -> targets.report(TargetId.SYSTEM, List.of(new Edit.Put(list, json(out -> writeSecrets(out, served.model())), null)), clock.instant()));
-}
+    public void showSecrets(ModelId id) {
+        Path list = entry(id).child("state").child("secret");
+        models.findLoaded(id)
+                .ifPresent(served -> targets.report(
+                        TargetId.SYSTEM,
+                        List.of(new Edit.Put(list, json(out -> writeSecrets(out, served.model())), null)),
+                        clock.instant()));
+    }
 
-private static void writeSecrets(JsonGenerator out, LoadedModel model) throws IOException {
- String[] leaves = model.root().marks().beyond(MarkedSecrets.NONE).toArray(String[]::new);
- out.writeArray(leaves, 0, Math.min(leaves.length, SECRETS_MAX));
-}
+    private static void writeSecrets(JsonGenerator out, LoadedModel model) throws IOException {
+        String[] leaves = model.root().marks().beyond(MarkedSecrets.NONE).toArray(String[]::new);
+        out.writeArray(leaves, 0, Math.min(leaves.length, SECRETS_MAX));
+    }
 
-private static Path entry(ModelId id) { return MODELS.child(new PathElement("model", Map.of("name", id.name(), "version", id.version()))); }
+    private static Path entry(ModelId id) {
+        return MODELS.child(new PathElement("model", Map.of("name", id.name(), "version", id.version())));
+    }
 
-/** Shows why a file of the plugin folder brings no model. */
+    /** Shows why a file of the plugin folder brings no model. */
     public void refuse(String file, String reason) {
         Path path = refused(file).child("reason");
         String json = json(out -> out.writeString(cut(reason)));
@@ -108,8 +113,8 @@ private static Path entry(ModelId id) { return MODELS.child(new PathElement("mod
             }
             out.writeEndArray();
             out.writeFieldName(MODULE + "secret");
-writeSecrets(out, model);
-out.writeArrayFieldStart(MODULE + "module");
+            writeSecrets(out, model);
+            out.writeArrayFieldStart(MODULE + "module");
             for (ModuleInfo module : model.modules()) {
                 write(out, module);
             }

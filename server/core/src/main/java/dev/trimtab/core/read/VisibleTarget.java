@@ -35,8 +35,9 @@ import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
  */
 public record VisibleTarget(TargetView view, Visibility visibility) {
 
-public VisibleTarget { visibility = visibility.in(view.model().root()); }
-
+    public VisibleTarget {
+        visibility = visibility.in(view.model().root());
+    }
 
     /** See {@link Visibility#withWriteOnly}. */
     public VisibleTarget withWriteOnly() {
@@ -200,6 +201,8 @@ public VisibleTarget { visibility = visibility.in(view.model().root()); }
         Leaves.walk(match.instance(), match.node(), options, visibility, existence(), consumer);
     }
 
-/** Whether the right to read covers the whole target. Secrets may be hidden. */
-public boolean isWhole() { return visibility.withSecretEntries().seesAllOf(Path.ROOT); }
+    /** Whether the right to read covers the whole target. Secrets may be hidden. */
+    public boolean isWhole() {
+        return visibility.withSecretEntries().seesAllOf(Path.ROOT);
+    }
 }

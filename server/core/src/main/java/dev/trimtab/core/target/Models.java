@@ -1,7 +1,7 @@
 package dev.trimtab.core.target;
 
-import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import java.time.Duration;
@@ -171,14 +171,21 @@ public final class Models {
     /** Serves a model that has an entry, or notes the entry's new settings. */
     public void add(ServedModel served, ModelSettings settings) {
         served.model().mark(settings.secrets());
-put(served.model().id(), new Entry(served, Optional.of(settings)));
+        put(served.model().id(), new Entry(served, Optional.of(settings)));
     }
 
-/** What a model's settings say of secrets. For a new model that is what its newest version says, and the defaults. */
-public SecretPaths secrets(ModelId id) {
- return settings(id).map(ModelSettings::secrets).orElseGet(() -> added().stream()
-   .filter(other -> other.name().equals(id.name())).max(ORDER).flatMap(this::settings).map(ModelSettings::secrets).orElse(SecretPaths.NONE).decided());
-}
+    /** What a model's settings say of secrets. For a new model that is what its newest version says, and the defaults. */
+    public SecretPaths secrets(ModelId id) {
+        return settings(id)
+                .map(ModelSettings::secrets)
+                .orElseGet(() -> added().stream()
+                        .filter(other -> other.name().equals(id.name()))
+                        .max(ORDER)
+                        .flatMap(this::settings)
+                        .map(ModelSettings::secrets)
+                        .orElse(SecretPaths.NONE)
+                        .decided());
+    }
 
     /** Serves a model no more, unless it is built in; nothing happens where it is not served. */
     public void remove(ModelId id) {

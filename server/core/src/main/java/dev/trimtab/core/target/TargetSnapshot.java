@@ -1,11 +1,11 @@
 package dev.trimtab.core.target;
 
-import dev.trimtab.engine.tree.SecretText;
 import dev.trimtab.core.port.render.LazyRenderState;
 import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.SecretText;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
@@ -96,6 +96,8 @@ public record TargetSnapshot(
         return intended.readNode(id);
     }
 
-/** A text about it or its backend, without its marked secrets. */
-public String masked(String text) { return model().root().hasMarks() ? SecretText.masked(model(), root(), text) : text; }
+    /** A text about it or its backend, without its marked secrets. */
+    public String masked(String text) {
+        return model().root().hasMarks() ? SecretText.masked(model(), root(), text) : text;
+    }
 }

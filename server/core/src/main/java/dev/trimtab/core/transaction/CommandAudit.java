@@ -1,18 +1,18 @@
 package dev.trimtab.core.transaction;
 
-import dev.trimtab.engine.json.SecretKeys;
-import dev.trimtab.core.feed.Targets;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.audit.AuditEvent.Outcome;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,7 +60,8 @@ record CommandAudit(Audit audit, Targets targets) {
         List<Operation> operations = writes.isEmpty() ? command.operations() : writes;
         if (!operations.isEmpty()) {
             List<String> what = operations.stream()
-                    .limit(AuditEvent.WHAT_MAX).map(this::describe)
+                    .limit(AuditEvent.WHAT_MAX)
+                    .map(this::describe)
                     .toList();
             new AuditEvent(command.principal(), action, what, operations.size(), outcome, transaction)
                     .naming(Stream.concat(operations.stream().map(one -> new Place(one.target(), one.path())), changed))
@@ -69,7 +70,7 @@ record CommandAudit(Audit audit, Targets targets) {
     }
 
     /** Without the value, and without secret keys. */
-private String describe(Operation operation) {
+    private String describe(Operation operation) {
         String verb = switch (operation) {
             case Operation.Delete _ -> "delete";
             case Operation.Replace _ -> "replace";
@@ -78,6 +79,9 @@ private String describe(Operation operation) {
             case Operation.Create _ -> "create";
             case Operation.Require _ -> "require";
         };
-        return verb + " " + operation.target() + " " + targets.findLoaded(operation.target()).map(view -> SecretKeys.masked(view.model().root(), operation.path())).orElse(operation.path());
+        return verb + " " + operation.target() + " "
+                + targets.findLoaded(operation.target())
+                        .map(view -> SecretKeys.masked(view.model().root(), operation.path()))
+                        .orElse(operation.path());
     }
 }

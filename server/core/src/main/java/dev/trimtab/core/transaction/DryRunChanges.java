@@ -1,8 +1,5 @@
 package dev.trimtab.core.transaction;
 
-import java.util.function.BiFunction;
-import dev.trimtab.engine.json.SecretKeys;
-import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
@@ -17,6 +14,7 @@ import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Existence;
@@ -26,6 +24,7 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.SecretLeaves;
+import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,9 +78,12 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
                 .flatMap(operation -> secrets(model, operation, SecretLeaves::in).stream())
                 .filter(secret -> isGuess(secret, present, visibility))
                 .forEach(secret -> secrets.put(secret.instance().path(), masked(secret)));
-        operations.stream().flatMap(operation -> hiddenEntries(model, operation, visibility)).map(VisibleEdits::placeholder)
- .filter(edit -> visibility.visible(edit.path())).forEach(edit -> secrets.put(edit.path(), edit));
-if (secrets.isEmpty()
+        operations.stream()
+                .flatMap(operation -> hiddenEntries(model, operation, visibility))
+                .map(VisibleEdits::placeholder)
+                .filter(edit -> visibility.visible(edit.path()))
+                .forEach(edit -> secrets.put(edit.path(), edit));
+        if (secrets.isEmpty()
                 && operations.stream()
                         .allMatch(operation -> reader.allows(RulePath.of(model.root(), operation.path())))) {
             return Optional.empty();
@@ -94,12 +97,19 @@ if (secrets.isEmpty()
     }
 
     private static Stream<Path> hiddenEntries(LoadedModel model, Operation operation, Visibility visibility) {
- if (!model.root().hasSecretLists()) { return Stream.empty(); }
- return SecretKeys.hiddenEntry(model.root(), operation.path(), visibility::reveals).map(Stream::of)
-   .orElseGet(() -> secrets(model, operation, (at, node) -> SecretLeaves.hiddenEntries(at, node, visibility)).stream().map(entry -> entry.instance().path()));
-}
+        if (!model.root().hasSecretLists()) {
+            return Stream.empty();
+        }
+        return SecretKeys.hiddenEntry(model.root(), operation.path(), visibility::reveals)
+                .map(Stream::of)
+                .orElseGet(() ->
+                        secrets(model, operation, (at, node) -> SecretLeaves.hiddenEntries(at, node, visibility))
+                                .stream()
+                                .map(entry -> entry.instance().path()));
+    }
 
-private static List<Match> secrets(LoadedModel model, Operation operation, BiFunction<Instance, NormalizedNode, List<Match>> find) {
+    private static List<Match> secrets(
+            LoadedModel model, Operation operation, BiFunction<Instance, NormalizedNode, List<Match>> find) {
         Value value = operation.value();
         if (value == null || !model.root().hasSecrets()) {
             return List.of();

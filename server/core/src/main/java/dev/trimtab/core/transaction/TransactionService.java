@@ -84,7 +84,7 @@ public final class TransactionService implements AutoCloseable {
     private final ClientArbitration arbitration;
     private final DestructiveEffects effects;
     private final ChangeNotices notices;
-private final EarlierCopies earlierCopies;
+    private final EarlierCopies earlierCopies;
     private final List<CommitObserver> observers = new CopyOnWriteArrayList<>();
 
     public TransactionService(
@@ -134,7 +134,7 @@ private final EarlierCopies earlierCopies;
         this.effects = new DestructiveEffects(targets, authorizer);
         this.notices = new ChangeNotices(targets, committer.admission(), effects, authorizer);
         this.earlierCopies = new EarlierCopies(models, targets, committer.admission(), authorizer);
-this.previews = new PreviewService(committer.previews(), rights, visible, notices, settings.preparationsMax());
+        this.previews = new PreviewService(committer.previews(), rights, visible, notices, settings.preparationsMax());
         this.rollbacks =
                 new RollbackService(this, store, earlierTargets, rights, this.audit, settings.preparationsMax());
         committer.admission().add(confirmedCommits.locks());
@@ -339,7 +339,7 @@ this.previews = new PreviewService(committer.previews(), rights, visible, notice
                             requireNonNull(pending.parts().get());
                     CommitResult seen = visible.of(command, result, () -> effects.of(command, parts, removals));
                     seen = earlierCopies.addTo(seen, command.principal(), parts.get(TargetId.SYSTEM));
-return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
+                    return command.dryRun() ? seen.withNotices(notices.of(command, seen.notices(), parts)) : seen;
                 }
                 case Attempt.Objected(Objection objection) -> throw admission().answer(command, objection);
                 case Attempt.Unanswered(var questions) -> {

@@ -45,28 +45,39 @@ record VisibleFailures(Authorizer authorizer) {
         }
         return thrown.failure() instanceof Failure.Invalid || thrown.failure() instanceof Failure.NoRoom
                 ? of(command, thrown.failure()).asException()
-                : withoutKeys(command, thrown); }
+                : withoutKeys(command, thrown);
+    }
 
-private FailureException withoutKeys(Command command, FailureException thrown) {
- Failure masked = withoutKeys(command, thrown.failure());
- return masked.equals(thrown.failure()) ? thrown : masked.asException();
-}
+    private FailureException withoutKeys(Command command, FailureException thrown) {
+        Failure masked = withoutKeys(command, thrown.failure());
+        return masked.equals(thrown.failure()) ? thrown : masked.asException();
+    }
 
-/** The paths of an undo or a plan can have secret keys that their author does not know. */
-private Failure withoutKeys(Command command, Failure failure) {
- String message = failure.message();
- for (TargetId target : message.contains("[") ? command.targets() : Set.<TargetId>of()) {
-   message = authorizer.decide(command.principal(), Action.READ, target).masked(message);
- }
- return switch (failure) {
-   case Failure.Denied _ -> new Failure.Denied(message);
-   case Failure.NotFound _ -> new Failure.NotFound(message);
-   case Failure.Malformed _ -> message.equals(failure.message()) ? failure : new Failure.Malformed(Path.ROOT, message);
-   case Failure.FailedPrecondition(var _, var places) -> new Failure.FailedPrecondition(message, places.stream()
-      .map(place -> new Failure.FailedPrecondition.Place(place.target(), authorizer.decide(command.principal(), Action.READ, place.target()).masked(place.path()))).toList());
-   default -> failure;
- };
-}
+    /** The paths of an undo or a plan can have secret keys that their author does not know. */
+    private Failure withoutKeys(Command command, Failure failure) {
+        String message = failure.message();
+        for (TargetId target : message.contains("[") ? command.targets() : Set.<TargetId>of()) {
+            message =
+                    authorizer.decide(command.principal(), Action.READ, target).masked(message);
+        }
+        return switch (failure) {
+            case Failure.Denied _ -> new Failure.Denied(message);
+            case Failure.NotFound _ -> new Failure.NotFound(message);
+            case Failure.Malformed _ ->
+                message.equals(failure.message()) ? failure : new Failure.Malformed(Path.ROOT, message);
+            case Failure.FailedPrecondition(var _, var places) ->
+                new Failure.FailedPrecondition(
+                        message,
+                        places.stream()
+                                .map(place -> new Failure.FailedPrecondition.Place(
+                                        place.target(),
+                                        authorizer
+                                                .decide(command.principal(), Action.READ, place.target())
+                                                .masked(place.path())))
+                                .toList());
+            default -> failure;
+        };
+    }
 
     private Failure of(Command command, Failure failure) {
         return switch (failure) {
@@ -123,7 +134,11 @@ private Failure withoutKeys(Command command, Failure failure) {
 
     private List<Violation> of(Principal principal, TargetId target, List<Violation> violations) {
         PolicyDecision reader = authorizer.decide(principal, Action.READ, target);
-        if (reader.isEverything()) { return violations.stream().map(violation -> masked(violation, reader)).toList(); }
+        if (reader.isEverything()) {
+            return violations.stream()
+                    .map(violation -> masked(violation, reader))
+                    .toList();
+        }
         PolicyDecision writer = authorizer.decide(principal, Action.WRITE, target);
         Predicate<Violation> isHidden = violation -> reader.access(violation.path()) == Access.NONE
                 && (writer.access(violation.path()) == Access.NONE
@@ -134,11 +149,20 @@ private Failure withoutKeys(Command command, Failure failure) {
                 .distinct()
                 .toList();
         return violations.stream()
-                .map(violation -> isHidden.test(violation) ? somewhere(violation) : masked(seen(violation, hidden, reader), reader)).toList(); }
+                .map(violation -> isHidden.test(violation)
+                        ? somewhere(violation)
+                        : masked(seen(violation, hidden, reader), reader))
+                .toList();
+    }
 
-private static Violation masked(Violation violation, PolicyDecision reader) {
- return new Violation(reader.masked(violation.path()), violation.rule(), reader.hidesKeyOf(violation.path()) ? null : violation.value(), reader.masked(violation.message()), violation.appTag());
-}
+    private static Violation masked(Violation violation, PolicyDecision reader) {
+        return new Violation(
+                reader.masked(violation.path()),
+                violation.rule(),
+                reader.hidesKeyOf(violation.path()) ? null : violation.value(),
+                reader.masked(violation.message()),
+                violation.appTag());
+    }
 
     private static Violation somewhere(Violation violation) {
         return new Violation(

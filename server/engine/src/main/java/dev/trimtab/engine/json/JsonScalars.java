@@ -90,7 +90,10 @@ final class JsonScalars {
             Object value = schema.type().codec().fromJson(form, text, strict);
             return schema.isKey() ? asInPaths(schema.type(), value) : value;
         } catch (InvalidValueException e) {
-            problems.add(place, schema.isSecret() ? null : text, schema.isSecret() || schema.isMarked() ? e.withoutValue() : e);
+            problems.add(
+                    place,
+                    schema.isSecret() ? null : text,
+                    schema.isSecret() || schema.isMarked() ? e.withoutValue() : e);
             return null;
         }
     }

@@ -1,22 +1,24 @@
 package dev.trimtab.engine.json;
 
 import dev.trimtab.engine.schema.Annotations;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.Objects;
-import java.util.Optional;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import java.util.regex.Pattern;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
-import dev.trimtab.engine.schema.SchemaNode;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /** Finds and masks the secret keys in paths, and in texts that name paths. */
 public final class SecretKeys {
 
     /** An element of our paths, or of a device's XPath. The text may be cut within a key. */
-    private static final Pattern ELEMENT = Pattern.compile("(?s)/(?:[\\w.-]++:)?([\\w.-]++)((?:\\[(?:[^]\\\\]++|\\\\.)*+]?)*+)");
+    private static final Pattern ELEMENT =
+            Pattern.compile("(?s)/(?:[\\w.-]++:)?([\\w.-]++)((?:\\[(?:[^]\\\\]++|\\\\.)*+]?)*+)");
 
     private SecretKeys() {}
 
@@ -37,7 +39,9 @@ public final class SecretKeys {
     }
 
     public static boolean isRevealed(SchemaNode list, Path entry, Predicate<Path> reveals) {
-        return list.keyNodes().stream().filter(SchemaNode::isMarked).allMatch(key -> reveals.test(entry.child(key.name())));
+        return list.keyNodes().stream()
+                .filter(SchemaNode::isMarked)
+                .allMatch(key -> reveals.test(entry.child(key.name())));
     }
 
     /** Whether a path has a secret key. */
@@ -47,7 +51,9 @@ public final class SecretKeys {
 
     /** The path with the mask for the keys of secret lists. */
     public static Path masked(SchemaNode root, Path path) {
-        return areIn(root, path) ? Path.parse(masked(root, Annotations.governed(path).toString())) : path;
+        return areIn(root, path)
+                ? Path.parse(masked(root, Annotations.governed(path).toString()))
+                : path;
     }
 
     /** The same for each path in a text. A list is known by its name and that of its parent. */
@@ -62,7 +68,8 @@ public final class SecretKeys {
         while (element.find()) {
             String keys = element.group(2);
             if (!keys.isEmpty()) {
-                keys = maskedKeys(root, element.start() == end ? parent : "", element.group(1)).orElse(keys);
+                keys = maskedKeys(root, element.start() == end ? parent : "", element.group(1))
+                        .orElse(keys);
             }
             masked.append(text, end, element.start(2)).append(keys);
             parent = element.group(1);
@@ -73,8 +80,13 @@ public final class SecretKeys {
 
     private static Optional<String> maskedKeys(SchemaNode root, String parent, String name) {
         return root.marks().lists().stream()
-                .filter(list -> list.name().equals(name) && (parent.isEmpty() || Objects.requireNonNull(list.parent()).name().equals(parent)))
-                .map(list -> list.keys().stream().sorted().map(key -> "[" + key + "=" + Mask.TEXT + "]").collect(Collectors.joining()))
+                .filter(list -> list.name().equals(name)
+                        && (parent.isEmpty()
+                                || Objects.requireNonNull(list.parent()).name().equals(parent)))
+                .map(list -> list.keys().stream()
+                        .sorted()
+                        .map(key -> "[" + key + "=" + Mask.TEXT + "]")
+                        .collect(Collectors.joining()))
                 .min(Comparator.naturalOrder());
     }
 }

@@ -151,7 +151,10 @@ final class TreeWalk {
     void entries(SchemaNode list, NormalizedNode node, WalkPlace at, int depth) throws IOException {
         for (DataContainerNode entry : Places.entries(node)) {
             WalkPlace place = at.entry(list, entry);
-            if (!hidden(place.path()) && (!list.isSecretList() || SecretKeys.isRevealed(list, requireNonNullElse(place.path(), Path.ROOT), visible::reveals))) {
+            if (!hidden(place.path())
+                    && (!list.isSecretList()
+                            || SecretKeys.isRevealed(
+                                    list, requireNonNullElse(place.path(), Path.ROOT), visible::reveals))) {
                 sink.openEntry(list);
                 members(list, entry, place, depth + 1);
                 sink.closeObject();

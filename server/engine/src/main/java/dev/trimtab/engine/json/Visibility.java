@@ -78,11 +78,13 @@ public interface Visibility {
         return this;
     }
 
-/** The same in a model: an entry whose key is a secret is visible only if that is revealed. */
-default Visibility in(SchemaNode root) {
-  return root.hasSecretLists() && !equals(ALL) ? new WithoutSecretEntries(withSecretEntries(), root) : this;
-}
+    /** The same in a model: an entry whose key is a secret is visible only if that is revealed. */
+    default Visibility in(SchemaNode root) {
+        return root.hasSecretLists() && !equals(ALL) ? new WithoutSecretEntries(withSecretEntries(), root) : this;
+    }
 
-/** What the right to read covers, whatever is secret. For code that masks the keys itself. */
-default Visibility withSecretEntries() { return this; }
+    /** What the right to read covers, whatever is secret. For code that masks the keys itself. */
+    default Visibility withSecretEntries() {
+        return this;
+    }
 }

@@ -1,7 +1,7 @@
 package dev.trimtab.engine.migration;
 
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.MigrationNote;
 import dev.trimtab.model.Path;
@@ -22,7 +22,8 @@ public record HiddenSecrets(SchemaNode from, SchemaNode to) {
         return isSecret(from, note.from()) || isSecret(to, note.to())
                 ? new MigrationNote(
                         note.kind(),
-                        masked(from, note.from()), masked(to, note.to()),
+                        masked(from, note.from()),
+                        masked(to, note.to()),
                         note.before() == null ? null : Mask.TEXT,
                         note.after() == null ? null : Mask.TEXT,
                         shows(note.reason(), note.before()) || shows(note.reason(), note.after())
@@ -42,9 +43,11 @@ public record HiddenSecrets(SchemaNode from, SchemaNode to) {
                 : refusal;
     }
 
-    private static @Nullable Path masked(SchemaNode root, @Nullable Path path) { return path == null ? null : SecretKeys.masked(root, path); }
+    private static @Nullable Path masked(SchemaNode root, @Nullable Path path) {
+        return path == null ? null : SecretKeys.masked(root, path);
+    }
 
-private static boolean shows(String text, @Nullable String value) {
+    private static boolean shows(String text, @Nullable String value) {
         return value != null && text.contains(value);
     }
 

@@ -1,17 +1,17 @@
 package dev.trimtab.engine.schema;
 
-import java.util.Collections;
 import com.google.common.collect.Sets;
-import java.util.WeakHashMap;
 import dev.trimtab.engine.yang.LoadChecks;
 import dev.trimtab.engine.yang.Omissions;
 import dev.trimtab.engine.yang.ParsedSchema;
 import dev.trimtab.engine.yang.SchemaParser;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
+import java.util.Collections;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
@@ -42,11 +42,11 @@ public final class LoadedModel {
     private final List<ModuleInfo> modules;
     private final SchemaNode root;
     private final List<String> warnings;
-private final Set<LoadedModel> copies = Collections.newSetFromMap(new WeakHashMap<>());
-private volatile MarkedSecrets marks = MarkedSecrets.NONE;
+    private final Set<LoadedModel> copies = Collections.newSetFromMap(new WeakHashMap<>());
+    private volatile MarkedSecrets marks = MarkedSecrets.NONE;
 
-/** The answer of {@link #secretsOf} that was made last. */
-private volatile MarkedSecrets tried = MarkedSecrets.NONE;
+    /** The answer of {@link #secretsOf} that was made last. */
+    private volatile MarkedSecrets tried = MarkedSecrets.NONE;
 
     private LoadedModel(ModelDescription description, ParsedSchema parsed, Omissions omissions) {
         this.description = description;
@@ -137,32 +137,34 @@ private volatile MarkedSecrets tried = MarkedSecrets.NONE;
     }
 
     /** What these settings would mark. */
-public MarkedSecrets secretsOf(SecretPaths settings) {
-  for (MarkedSecrets known : List.of(marks, tried)) {
-    if (known.settings().equals(settings)) { return known; }
-  }
-  var found = new MarkedSecrets(settings, SecretFinder.leaves(root, settings));
-  tried = found;
-  return found;
-}
+    public MarkedSecrets secretsOf(SecretPaths settings) {
+        for (MarkedSecrets known : List.of(marks, tried)) {
+            if (known.settings().equals(settings)) {
+                return known;
+            }
+        }
+        var found = new MarkedSecrets(settings, SecretFinder.leaves(root, settings));
+        tried = found;
+        return found;
+    }
 
-/** Makes these settings count for every tree of the model, past ones too. What stays secret is never unmarked meanwhile. */
-public synchronized void mark(SecretPaths settings) {
-  MarkedSecrets next = secretsOf(settings);
-  next.ways().forEach(node -> node.mark(next));
-  Sets.difference(marks.ways(), next.ways()).forEach(node -> node.mark(null));
-  marks = next;
-  copies.forEach(copy -> copy.mark(settings));
-}
+    /** Makes these settings count for every tree of the model, past ones too. What stays secret is never unmarked meanwhile. */
+    public synchronized void mark(SecretPaths settings) {
+        MarkedSecrets next = secretsOf(settings);
+        next.ways().forEach(node -> node.mark(next));
+        Sets.difference(marks.ways(), next.ways()).forEach(node -> node.mark(null));
+        marks = next;
+        copies.forEach(copy -> copy.mark(settings));
+    }
 
-/** Gives another load of the same YANG this model's marks, from now on. Returns it. */
-public synchronized LoadedModel shareMarks(LoadedModel copy) {
-  copies.add(copy);
-  copy.mark(marks.settings());
-  return copy;
-}
+    /** Gives another load of the same YANG this model's marks, from now on. Returns it. */
+    public synchronized LoadedModel shareMarks(LoadedModel copy) {
+        copies.add(copy);
+        copy.mark(marks.settings());
+        return copy;
+    }
 
-public EffectiveModelContext schema() {
+    public EffectiveModelContext schema() {
         return schema;
     }
 

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+
 /** The leaves that a model's settings make secret. Immutable. Source: ADR 133. */
 public final class MarkedSecrets {
 
@@ -46,7 +47,11 @@ public final class MarkedSecrets {
 
     /** The paths of the leaves that {@code other} lacks, sorted. */
     public List<String> beyond(MarkedSecrets other) {
-        return leaves.stream().filter(leaf -> !other.leaves.contains(leaf)).map(SchemaNode::toString).sorted().toList();
+        return leaves.stream()
+                .filter(leaf -> !other.leaves.contains(leaf))
+                .map(SchemaNode::toString)
+                .sorted()
+                .toList();
     }
 
     /** The leaves, and all nodes above them. */

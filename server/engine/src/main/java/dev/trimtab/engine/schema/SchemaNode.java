@@ -1,12 +1,12 @@
 package dev.trimtab.engine.schema;
 
-import java.util.Objects;
 import dev.trimtab.engine.type.LeafType;
 import dev.trimtab.engine.type.Listing;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.common.QName;
@@ -58,8 +58,8 @@ public final class SchemaNode {
     private boolean canonicalFormsBelow;
     private boolean key;
 
-/** Null unless a marked leaf is here or below. */
-private volatile @Nullable MarkedSecrets marks;
+    /** Null unless a marked leaf is here or below. */
+    private volatile @Nullable MarkedSecrets marks;
 
     private int index;
     private List<SchemaNode> annotations = List.of();
@@ -368,33 +368,51 @@ private volatile @Nullable MarkedSecrets marks;
     /** Whether its value, or that of every leaf below it but the keys, is for those who may read secrets. */
     public boolean isSecret() {
         return facts.secret() || (!key && isMarked());
-}
+    }
 
-/** Whether the YANG says so. Delivery asks this, since the model's settings change only who sees a value. */
-public boolean isSecretInYang() { return facts.secret(); }
+    /** Whether the YANG says so. Delivery asks this, since the model's settings change only who sees a value. */
+    public boolean isSecretInYang() {
+        return facts.secret();
+    }
 
-/** Whether this node or one below it {@link #isSecretInYang}. */
-public boolean hasSecretsInYang() { return secretsBelow; }
+    /** Whether this node or one below it {@link #isSecretInYang}. */
+    public boolean hasSecretsInYang() {
+        return secretsBelow;
+    }
 
-/** Whether it is a leaf that the model's settings make secret. It may be a key. */
-public boolean isMarked() { return hasMarks() && marks().leaves().contains(this); }
+    /** Whether it is a leaf that the model's settings make secret. It may be a key. */
+    public boolean isMarked() {
+        return hasMarks() && marks().leaves().contains(this);
+    }
 
-/** Whether this node or one below it {@link #isMarked}. */
-public boolean hasMarks() { return marks != null; }
+    /** Whether this node or one below it {@link #isMarked}. */
+    public boolean hasMarks() {
+        return marks != null;
+    }
 
-/** Whether it is a list with a marked key. Paths have the keys, so its entries are hidden as a whole. */
-public boolean isSecretList() { return hasMarks() && marks().lists().contains(this); }
+    /** Whether it is a list with a marked key. Paths have the keys, so its entries are hidden as a whole. */
+    public boolean isSecretList() {
+        return hasMarks() && marks().lists().contains(this);
+    }
 
-/** Whether this node or one below it {@link #isSecretList}. */
-public boolean hasSecretLists() { return hasMarks() && !key && marks().leadsToKey(this); }
+    /** Whether this node or one below it {@link #isSecretList}. */
+    public boolean hasSecretLists() {
+        return hasMarks() && !key && marks().leadsToKey(this);
+    }
 
-/** Whether a node above it {@link #isSecretList}. */
-public boolean isInSecretList() { return parent != null && (parent.isSecretList() || parent.isInSecretList()); }
+    /** Whether a node above it {@link #isSecretList}. */
+    public boolean isInSecretList() {
+        return parent != null && (parent.isSecretList() || parent.isInSecretList());
+    }
 
-/** Of the root: what the model's settings make secret now. */
-public MarkedSecrets marks() { return Objects.requireNonNullElse(marks, MarkedSecrets.NONE); }
+    /** Of the root: what the model's settings make secret now. */
+    public MarkedSecrets marks() {
+        return Objects.requireNonNullElse(marks, MarkedSecrets.NONE);
+    }
 
-void mark(@Nullable MarkedSecrets all) { marks = all; }
+    void mark(@Nullable MarkedSecrets all) {
+        marks = all;
+    }
 
     /** Whether this node or one below it is a secret that no right reveals. */
     public boolean hasWriteOnly() {
@@ -407,7 +425,8 @@ void mark(@Nullable MarkedSecrets all) { marks = all; }
     }
 
     /** Whether this node or one below it is secret. */
-    public boolean hasSecrets() { return secretsBelow || hasMarks();
+    public boolean hasSecrets() {
+        return secretsBelow || hasMarks();
     }
 
     /** Whether this node or one below it is configuration of a type that {@link LeafType#hasCanonicalForm has a canonical form}. */

@@ -1,20 +1,21 @@
 package dev.trimtab.engine.schema;
 
-import java.util.ArrayList;
 import com.google.common.collect.ArrayListMultimap;
-import java.util.stream.Collectors;
+import com.google.common.collect.ListMultimap;
+import dev.trimtab.engine.type.LeafType;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import dev.trimtab.engine.type.LeafType;
-import org.opendaylight.yangtools.yang.model.api.type.LeafrefTypeDefinition;
 import java.util.List;
-import com.google.common.collect.ListMultimap;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.model.api.type.LeafrefTypeDefinition;
+
 /** Decides which leaves a model's settings make secret: those that they name, and all that repeat the value of one. For one use. */
 final class SecretFinder {
 
@@ -43,10 +44,13 @@ final class SecretFinder {
     }
 
     private static Set<SchemaNode> named(SchemaNode root, Set<String> paths) {
-        return paths.stream().flatMap(path -> SecretPaths.find(root, path).stream()).collect(Collectors.toSet());
+        return paths.stream()
+                .flatMap(path -> SecretPaths.find(root, path).stream())
+                .collect(Collectors.toSet());
     }
 
-    private void walk(SchemaNode parent, Set<SchemaNode> secret, Set<SchemaNode> open, boolean isInSecret, boolean byDefault) {
+    private void walk(
+            SchemaNode parent, Set<SchemaNode> secret, Set<SchemaNode> open, boolean isInSecret, boolean byDefault) {
         for (SchemaNode node : parent.children()) {
             boolean isNamed = isInSecret || secret.contains(node);
             boolean hasDefaults = byDefault && !open.contains(node);
@@ -68,9 +72,13 @@ final class SecretFinder {
     private void addCopies(SchemaNode leaf) {
         SchemaNode parent = Objects.requireNonNull(leaf.parent());
         List<SchemaNode> copies = new ArrayList<>();
-        leafrefs.get(leaf.name()).stream().filter(other -> targets(other).contains(leaf)).forEach(copies::add);
+        leafrefs.get(leaf.name()).stream()
+                .filter(other -> targets(other).contains(leaf))
+                .forEach(copies::add);
         if (leaf.isKey()) {
-            targets(leaf).stream().filter(target -> parent.path().contains(target.path())).forEach(copies::add);
+            targets(leaf).stream()
+                    .filter(target -> parent.path().contains(target.path()))
+                    .forEach(copies::add);
         }
         if (parent.name().equals("config") || parent.name().equals("state")) {
             copies.addAll(SecretPaths.find(parent, "../config/" + leaf.name()));
@@ -89,7 +97,9 @@ final class SecretFinder {
             known = new HashSet<>();
             targets.put(leaf, known); // before it is filled: references may form a cycle
             if (isTyped(leaf)) {
-                known.addAll(references(leaf.type()).flatMap(path -> follow(leaf, path)).toList());
+                known.addAll(references(leaf.type())
+                        .flatMap(path -> follow(leaf, path))
+                        .toList());
             }
         }
         return known;
@@ -98,13 +108,17 @@ final class SecretFinder {
     private Stream<SchemaNode> follow(SchemaNode leaf, String path) {
         Matcher deref = DEREF.matcher(path);
         return deref.matches()
-                ? follow(leaf, deref.group(1)).flatMap(via -> targets(via).stream()).flatMap(start -> SecretPaths.find(start, deref.group(2)).stream())
+                ? follow(leaf, deref.group(1))
+                        .flatMap(via -> targets(via).stream())
+                        .flatMap(start -> SecretPaths.find(start, deref.group(2)).stream())
                 : SecretPaths.find(path.startsWith("/") ? leaf.root() : leaf, path).stream();
     }
 
     private static Stream<String> references(LeafType type) {
         return type.definition() instanceof LeafrefTypeDefinition leafref
-                ? Stream.of(PREDICATE_OR_PREFIX.matcher(leafref.getPathStatement().getOriginalString()).replaceAll(""))
+                ? Stream.of(PREDICATE_OR_PREFIX
+                        .matcher(leafref.getPathStatement().getOriginalString())
+                        .replaceAll(""))
                 : type.members().stream().flatMap(SecretFinder::references);
     }
 }

@@ -1,10 +1,11 @@
 package dev.trimtab.engine.schema;
 
+import com.google.common.base.Splitter;
+import dev.trimtab.model.PathElement;
 import java.util.HashSet;
 import java.util.Optional;
-import dev.trimtab.model.PathElement;
 import java.util.Set;
-import com.google.common.base.Splitter;
+
 /**
  * What a model's settings call secret, beside the marks in its YANG.
  *
@@ -35,9 +36,12 @@ public record SecretPaths(Optional<Boolean> defaults, Set<String> secret, Set<St
                 switch (step) {
                     case PathElement.ANY_DEPTH -> addAll(node, next);
                     case ".." -> Optional.ofNullable(node.parent()).ifPresent(next::add);
-                    default -> node.children().stream()
-                            .filter(child -> step.equals(PathElement.ANY) || step.equals(child.name()) || step.equals(child.qualifiedName()))
-                            .forEach(next::add);
+                    default ->
+                        node.children().stream()
+                                .filter(child -> step.equals(PathElement.ANY)
+                                        || step.equals(child.name())
+                                        || step.equals(child.qualifiedName()))
+                                .forEach(next::add);
                 }
             }
             found = next;

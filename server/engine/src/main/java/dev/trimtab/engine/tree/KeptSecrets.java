@@ -1,12 +1,11 @@
 package dev.trimtab.engine.tree;
 
-import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.json.SecretKeys;
-import java.util.stream.Stream;
-import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.Violation;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.opendaylight.yangtools.yang.data.api.YangInstanceIdentifier;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -36,15 +36,21 @@ public final class KeptSecrets {
             }
         }
         SchemaNode root = at.schema().root();
-if (root.hasSecretLists()) {
-  Stream.concat(SecretKeys.hiddenEntry(root, at.path(), _ -> false).stream(),
-        SecretLeaves.hiddenEntries(at, written, Visibility.MASKED).stream().map(entry -> entry.instance().path()))
-     .filter(entry -> entry.elements().getLast().keys().containsValue(Mask.TEXT))
-     .distinct()
-     .forEach(entry -> kept.violations.add(new Violation(entry, "secret", null,
-         "'" + Mask.TEXT + "' names no entry: write the key itself, or leave the entry out", null)));
-}
-return kept;
+        if (root.hasSecretLists()) {
+            Stream.concat(
+                            SecretKeys.hiddenEntry(root, at.path(), _ -> false).stream(),
+                            SecretLeaves.hiddenEntries(at, written, Visibility.MASKED).stream()
+                                    .map(entry -> entry.instance().path()))
+                    .filter(entry -> entry.elements().getLast().keys().containsValue(Mask.TEXT))
+                    .distinct()
+                    .forEach(entry -> kept.violations.add(new Violation(
+                            entry,
+                            "secret",
+                            null,
+                            "'" + Mask.TEXT + "' names no entry: write the key itself, or leave the entry out",
+                            null)));
+        }
+        return kept;
     }
 
     private void keep(YangInstanceIdentifier id, Path path) {

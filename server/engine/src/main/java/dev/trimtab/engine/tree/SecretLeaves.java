@@ -1,8 +1,7 @@
 package dev.trimtab.engine.tree;
 
-import java.util.function.Predicate;
-import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Fingerprint;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.ChoiceNode;
 import org.opendaylight.yangtools.yang.data.api.schema.DataContainerChild;
@@ -31,28 +31,44 @@ public final class SecretLeaves {
     public static List<Match> in(Instance at, NormalizedNode node) {
         List<Match> found = new ArrayList<>();
         if (at.schema().hasSecrets()) {
-            look(at, node, SchemaNode::hasSecrets, one -> isValue(one) && one.instance().schema().isSecret(), found); } return found; }
+            look(
+                    at,
+                    node,
+                    SchemaNode::hasSecrets,
+                    one -> isValue(one) && one.instance().schema().isSecret(),
+                    found);
+        }
+        return found;
+    }
 
-/** The outermost entries in {@code node} whose keys are secrets that a reader may not see. */
-public static List<Match> hiddenEntries(Instance at, NormalizedNode node, Visibility reader) {
-  List<Match> found = new ArrayList<>();
-  if (at.schema().hasSecretLists()) {
-    look(at, node, SchemaNode::hasSecretLists,
-       one -> one.node() instanceof MapEntryNode && !SecretKeys.isRevealed(one.instance().schema(), one.instance().path(), reader::reveals), found);
-  }
-  return found;
-}
+    /** The outermost entries in {@code node} whose keys are secrets that a reader may not see. */
+    public static List<Match> hiddenEntries(Instance at, NormalizedNode node, Visibility reader) {
+        List<Match> found = new ArrayList<>();
+        if (at.schema().hasSecretLists()) {
+            look(
+                    at,
+                    node,
+                    SchemaNode::hasSecretLists,
+                    one -> one.node() instanceof MapEntryNode
+                            && !SecretKeys.isRevealed(
+                                    one.instance().schema(), one.instance().path(), reader::reveals),
+                    found);
+        }
+        return found;
+    }
 
-/** The leaves in {@code node} that the model's settings mark, keys too. */
-public static List<Match> marked(Instance at, NormalizedNode node) {
-  List<Match> found = new ArrayList<>();
-  if (at.schema().hasMarks()) { look(at, node, SchemaNode::hasMarks, one -> one.instance().schema().isMarked(), found); }
-  return found;
-}
+    /** The leaves in {@code node} that the model's settings mark, keys too. */
+    public static List<Match> marked(Instance at, NormalizedNode node) {
+        List<Match> found = new ArrayList<>();
+        if (at.schema().hasMarks()) {
+            look(at, node, SchemaNode::hasMarks, one -> one.instance().schema().isMarked(), found);
+        }
+        return found;
+    }
 
-private static boolean isValue(Match one) {
-  return !(one.node() instanceof MapNode || one.node() instanceof DataContainerNode);
-}
+    private static boolean isValue(Match one) {
+        return !(one.node() instanceof MapNode || one.node() instanceof DataContainerNode);
+    }
 
     /**
      * A {@link Fingerprint} of each secret that a reader sees only as a mask, by its path. It would confirm a guess: never show it.
@@ -72,9 +88,17 @@ private static boolean isValue(Match one) {
         return fingerprints;
     }
 
-    private static void look(Instance at, NormalizedNode node, Predicate<SchemaNode> enters, Predicate<Match> wanted, List<Match> found) {
-var here = new Match(at, node);
-if (wanted.test(here)) { found.add(here); return; }
+    private static void look(
+            Instance at,
+            NormalizedNode node,
+            Predicate<SchemaNode> enters,
+            Predicate<Match> wanted,
+            List<Match> found) {
+        var here = new Match(at, node);
+        if (wanted.test(here)) {
+            found.add(here);
+            return;
+        }
         SchemaNode schema = at.schema();
         switch (node) {
             case MapNode list -> {

@@ -1,15 +1,16 @@
 package dev.trimtab.engine.tree;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.trimtab.engine.schema.Instance;
-import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
-import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.json.Mask;
-import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
-import java.util.regex.Pattern;
 import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.schema.Instance;
+import dev.trimtab.engine.schema.LoadedModel;
+import java.util.Comparator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.opendaylight.yangtools.yang.data.api.schema.LeafSetNode;
+import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
+
 /** Takes marked secrets out of what is said about a backend. A device's refusal may repeat what it was sent. */
 public final class SecretText {
 
@@ -24,7 +25,8 @@ public final class SecretText {
             return text;
         }
         String values = SecretLeaves.marked(Instance.root(model), configuration).stream()
-                .flatMap(leaf -> leaf.node() instanceof LeafSetNode<?> list ? list.body().stream() : Stream.of(leaf.node()))
+                .flatMap(leaf ->
+                        leaf.node() instanceof LeafSetNode<?> list ? list.body().stream() : Stream.of(leaf.node()))
                 .map(node -> node.body().toString())
                 .filter(value -> value.length() >= LENGTH_MIN && text.contains(value) && !Mask.TEXT.contains(value))
                 .distinct()

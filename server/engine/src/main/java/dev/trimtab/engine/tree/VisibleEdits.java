@@ -1,9 +1,8 @@
 package dev.trimtab.engine.tree;
 
+import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.SecretKeys;
-import java.util.stream.Stream;
-import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.opendaylight.yangtools.yang.data.api.schema.NormalizedNode;
 
@@ -38,38 +38,52 @@ public final class VisibleEdits {
     }
 
     /**
- * As {@link #of}, for people: a {@linkplain #placeholder placeholder} follows for each list whose hidden entries change. So nobody
- * approves such a change unawares.
- */
-public static List<Edit> told(LoadedModel model, List<Edit> edits, Visibility visibility) {
-  if (!model.root().hasSecretLists() || visibility.equals(Visibility.ALL)) { return of(model, edits, visibility); }
-  List<Edit> real = edits.stream().filter(edit -> !isPlaceholder(model, edit)).toList();
-  var visible = new VisibleEdits(model, visibility);
-  Stream<Edit> hidden = Stream.concat(
-      edits.stream().filter(edit -> isPlaceholder(model, edit)),
-      real.stream().flatMap(visible::hiddenEntries).map(VisibleEdits::placeholder));
-  return Stream.concat(of(model, real, visibility).stream(), hidden.filter(edit -> visibility.visible(edit.path())).distinct()).toList();
-}
+     * As {@link #of}, for people: a {@linkplain #placeholder placeholder} follows for each list whose hidden entries change. So nobody
+     * approves such a change unawares.
+     */
+    public static List<Edit> told(LoadedModel model, List<Edit> edits, Visibility visibility) {
+        if (!model.root().hasSecretLists() || visibility.equals(Visibility.ALL)) {
+            return of(model, edits, visibility);
+        }
+        List<Edit> real =
+                edits.stream().filter(edit -> !isPlaceholder(model, edit)).toList();
+        var visible = new VisibleEdits(model, visibility);
+        Stream<Edit> hidden = Stream.concat(
+                edits.stream().filter(edit -> isPlaceholder(model, edit)),
+                real.stream().flatMap(visible::hiddenEntries).map(VisibleEdits::placeholder));
+        return Stream.concat(
+                        of(model, real, visibility).stream(),
+                        hidden.filter(edit -> visibility.visible(edit.path())).distinct())
+                .toList();
+    }
 
-/** Says that a hidden entry's list changes. It cannot be applied. */
-public static Edit placeholder(Path entry) {
-  return new Edit.Put(entry.parent().child(entry.elements().getLast().name()), Mask.JSON, Mask.JSON);
-}
+    /** Says that a hidden entry's list changes. It cannot be applied. */
+    public static Edit placeholder(Path entry) {
+        return new Edit.Put(entry.parent().child(entry.elements().getLast().name()), Mask.JSON, Mask.JSON);
+    }
 
-public static boolean isPlaceholder(LoadedModel model, Edit edit) {
-  return Mask.JSON.equals(edit.before()) && model.root().descendant(edit.path()).filter(SchemaNode::isSecretList).isPresent();
-}
+    public static boolean isPlaceholder(LoadedModel model, Edit edit) {
+        return Mask.JSON.equals(edit.before())
+                && model.root()
+                        .descendant(edit.path())
+                        .filter(SchemaNode::isSecretList)
+                        .isPresent();
+    }
 
-private Stream<Path> hiddenEntries(Edit edit) {
-  Optional<Path> around = SecretKeys.hiddenEntry(model.root(), edit.path(), visibility::reveals);
-  Instance at = PathResolver.logged(model, edit.path());
-  if (around.isPresent() || !at.schema().hasSecretLists()) { return around.stream(); }
-  return Stream.concat(Stream.ofNullable(edit.before()), edit instanceof Edit.Put put ? Stream.of(put.json()) : Stream.empty())
-      .flatMap(json -> SecretLeaves.hiddenEntries(at, TreeEdits.decode(model, at, json), visibility).stream())
-      .map(entry -> entry.instance().path());
-}
+    private Stream<Path> hiddenEntries(Edit edit) {
+        Optional<Path> around = SecretKeys.hiddenEntry(model.root(), edit.path(), visibility::reveals);
+        Instance at = PathResolver.logged(model, edit.path());
+        if (around.isPresent() || !at.schema().hasSecretLists()) {
+            return around.stream();
+        }
+        return Stream.concat(
+                        Stream.ofNullable(edit.before()),
+                        edit instanceof Edit.Put put ? Stream.of(put.json()) : Stream.empty())
+                .flatMap(json -> SecretLeaves.hiddenEntries(at, TreeEdits.decode(model, at, json), visibility).stream())
+                .map(entry -> entry.instance().path());
+    }
 
-private Optional<Edit> cut(Edit edit) {
+    private Optional<Edit> cut(Edit edit) {
         Path path = edit.path();
         if (!visibility.visible(path)) {
             return Optional.empty();

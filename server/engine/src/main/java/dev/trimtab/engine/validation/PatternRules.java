@@ -25,7 +25,9 @@ final class PatternRules {
                 report.add(
                         leaf,
                         e.rule(),
-                        leaf.schema().node().isSecret() || leaf.schema().node().isMarked() ? e.withoutValue().message() : e.message(),
+                        leaf.schema().node().isSecret() || leaf.schema().node().isMarked()
+                                ? e.withoutValue().message()
+                                : e.message(),
                         e.appTag());
             }
         }));

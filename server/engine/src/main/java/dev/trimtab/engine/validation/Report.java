@@ -47,7 +47,9 @@ final class Report {
     }
 
     private static boolean isShown(XNode node) {
-        return node.value() != null && !node.schema().node().isSecret() && !node.schema().node().isMarked();
+        return node.value() != null
+                && !node.schema().node().isSecret()
+                && !node.schema().node().isMarked();
     }
 
     void add(Path path, String rule, @Nullable String value, String message, @Nullable String appTag) {

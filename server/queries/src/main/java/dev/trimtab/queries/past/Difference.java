@@ -25,7 +25,7 @@ public record Difference(VisibleTarget from, VisibleTarget to, List<Edit> edits)
 
     static Difference of(VisibleTarget from, VisibleTarget to) {
         List<Edit> edits = from.model().equals(to.model())
-                ? VisibleEdits.of(to.model(), TreeEdits.edits(to.model(), root(from), root(to)), to.visibility())
+                ? VisibleEdits.told(to.model(), TreeEdits.edits(to.model(), root(from), root(to)), to.visibility())
                 : ofTwoModels(from, to);
         return new Difference(from, to, edits);
     }

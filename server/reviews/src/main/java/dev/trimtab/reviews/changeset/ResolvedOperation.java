@@ -1,6 +1,5 @@
 package dev.trimtab.reviews.changeset;
 
-import dev.trimtab.engine.json.SecretKeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -8,6 +7,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.CanonicalPaths;
@@ -70,9 +70,11 @@ record ResolvedOperation(
         return with(new Value.Json(JsonWriter.write(at, value, options, Visibility.ALL, Existence.STORED), true));
     }
 
-    private Operation with(@Nullable Value value) { return with(at.path(), value); }
+    private Operation with(@Nullable Value value) {
+        return with(at.path(), value);
+    }
 
-private Operation with(Path path, @Nullable Value value) {
+    private Operation with(Path path, @Nullable Value value) {
         return switch (operation) {
             case Operation.Create(var target, var _, var _) ->
                 new Operation.Create(target, path, requireNonNull(value));
@@ -217,9 +219,9 @@ private Operation with(Path path, @Nullable Value value) {
 
     /** The operation as it is shown: of a secret that is in its value, only that it is there. */
     Operation masked(Visibility reader) {
-if (SecretKeys.hiddenEntry(model.root(), at.path(), reader::reveals).isPresent()) {
- return with(SecretKeys.masked(model.root(), at.path()), new Value.Json(Mask.JSON.getBytes(UTF_8), true));
-}
+        if (SecretKeys.hiddenEntry(model.root(), at.path(), reader::reveals).isPresent()) {
+            return with(SecretKeys.masked(model.root(), at.path()), new Value.Json(Mask.JSON.getBytes(UTF_8), true));
+        }
         if (!at.schema().hasSecrets() || !(operation.value() instanceof Value.Json(byte[] _, boolean strict))) {
             return operation;
         }

@@ -102,7 +102,7 @@ public record ResultRecorder(BackendContext context, Backlog backlog) {
     public void refused(Goal goal, String reason, LongPredicate hasArrived) throws InterruptedException {
         TargetSnapshot sent = goal.to();
         String masked = sent.masked(reason);
-Stream<Backlog.Step> earlier = goal.steps().stream()
+        Stream<Backlog.Step> earlier = goal.steps().stream()
                 .skip(Math.max(0, goal.steps().size() - TargetResult.KEPT))
                 .filter(step -> step.revision().compareTo(sent.revision()) < 0);
         add(Stream.concat(earlier, Stream.of(new Backlog.Step(sent.revision(), sent.transaction(), List.of())))
@@ -112,7 +112,12 @@ Stream<Backlog.Step> earlier = goal.steps().stream()
 
     public TargetResult result(long transaction, Revision revision, TargetResult.Status status, String message) {
         return new TargetResult(
-                context.id(), transaction, revision, status, context.clock().instant(), context.report().masked(message));
+                context.id(),
+                transaction,
+                revision,
+                status,
+                context.clock().instant(),
+                context.report().masked(message));
     }
 
     public void add(Stream<TargetResult> results) throws InterruptedException {

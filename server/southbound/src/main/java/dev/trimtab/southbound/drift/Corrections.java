@@ -1,11 +1,11 @@
 package dev.trimtab.southbound.drift;
 
-import dev.trimtab.engine.json.SecretKeys;
 import com.google.common.collect.Lists;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;

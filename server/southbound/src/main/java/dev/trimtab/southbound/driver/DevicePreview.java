@@ -1,12 +1,12 @@
 package dev.trimtab.southbound.driver;
 
-import dev.trimtab.engine.json.Mask;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.trimtab.claims.NodeKey;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.model.Path;
@@ -94,13 +94,15 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
     }
 
     private Stream<String> overwritten(Node node, Plan plan) {
-        String believed =
-                value(present, node.path()).map(json -> ", not " + shown(node.path(), json)).orElse("");
+        String believed = value(present, node.path())
+                .map(json -> ", not " + shown(node.path(), json))
+                .orElse("");
         Optional<String> next = value(plan.to(), node.path());
         return switch (node.kind()) {
             case VALUE ->
                 Stream.of("! " + node.path() + " is " + shown(node.path(), node.text()) + " on the device" + believed
-                                + next.map(json -> "; it becomes " + shown(node.path(), json)).orElse("; it is deleted"))
+                                + next.map(json -> "; it becomes " + shown(node.path(), json))
+                                        .orElse("; it is deleted"))
                         .filter(_ -> !next.equals(Optional.of(node.text())));
             case ABSENT -> Stream.of("! " + node.path() + " is missing on the device");
             case UNKNOWN -> Stream.of("! " + node.path() + " cannot be saved, so an undo will leave it as it is");
@@ -144,10 +146,17 @@ record DevicePreview(BackendContext context, Backend backend, TargetChange chang
     }
 
     private String shown(Path path, String json) {
- return present.model().root().descendant(path).filter(node -> node.hasMarks() || node.isInSecretList()).isPresent() ? Mask.JSON : json;
-}
+        return present.model()
+                        .root()
+                        .descendant(path)
+                        .filter(node -> node.hasMarks() || node.isInSecretList())
+                        .isPresent()
+                ? Mask.JSON
+                : json;
+    }
 
-private String returns(Path path, String json) { return "+ " + path + " " + shown(path, json) + " returns";
+    private String returns(Path path, String json) {
+        return "+ " + path + " " + shown(path, json) + " returns";
     }
 
     /** An entry that stays falls back to its defaults, which can bring a port up. */

@@ -62,9 +62,12 @@ public record HashedLeaves(Backend.Habits habits, ConnectionSettings.Drift setti
 
     /** A device's configuration for an import. A mask in place of a password would later be written as the password. */
     public PresentTree withoutMasks(LoadedModel model, PresentTree present) {
-        return without(model, present, HashedLeaves::showsMask); }
+        return without(model, present, HashedLeaves::showsMask);
+    }
 
-private static boolean showsMask(Value value) { return value instanceof Value.Text(String text) && isMask('"' + text + '"'); }
+    private static boolean showsMask(Value value) {
+        return value instanceof Value.Text(String text) && isMask('"' + text + '"');
+    }
 
     /** The same without any of these leaves, since no list has every mask. */
     public PresentTree withoutAny(LoadedModel model, PresentTree present) {

@@ -1,6 +1,5 @@
 package dev.trimtab.southbound.state;
 
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.engine.tree.Edit;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,7 +40,7 @@ public final class StateReport {
     private final String backend;
     private final InstantSource clock;
     private final Path state;
-private final UnaryOperator<String> masked;
+    private final UnaryOperator<String> masked;
     private boolean ended;
     private volatile boolean connected;
     private volatile Instant differed = Instant.MIN;
@@ -68,8 +68,8 @@ private final UnaryOperator<String> masked;
     private final SequencedMap<Path, LeftBehind> leftBehind = new LinkedHashMap<>();
 
     /** @param masked takes the secrets out of a text */
-public StateReport(TargetState target, String backend, InstantSource clock, UnaryOperator<String> masked) {
-this.masked = masked;
+    public StateReport(TargetState target, String backend, InstantSource clock, UnaryOperator<String> masked) {
+        this.masked = masked;
         this.target = target;
         this.backend = backend;
         this.clock = clock;
@@ -203,7 +203,8 @@ this.masked = masked;
 
     /** The changes of service instances that a device has refused and does not get, a sentence each. */
     public synchronized void setAside(List<String> changes) {
-        List<String> some = changes.stream().map(masked).distinct().limit(DIFFERENCES_MAX).toList();
+        List<String> some =
+                changes.stream().map(masked).distinct().limit(DIFFERENCES_MAX).toList();
         if (!some.equals(setAside)) {
             setAside = some;
             Path list = state.child("set-aside");
@@ -237,7 +238,9 @@ this.masked = masked;
                         : new Edit.Put(
                                 list,
                                 json(leftBehind.keySet().stream()
-                                        .map(Path::toString).map(masked).distinct()
+                                        .map(Path::toString)
+                                        .map(masked)
+                                        .distinct()
                                         .toList()),
                                 null));
     }
@@ -402,10 +405,12 @@ this.masked = masked;
     }
 
     /** A text without the target's secrets. */
-public String masked(String text) { return masked.apply(text); }
+    public String masked(String text) {
+        return masked.apply(text);
+    }
 
-private List<Edit> error(Cause cause, String text) {
-String reason = masked(text);
+    private List<Edit> error(Cause cause, String text) {
+        String reason = masked(text);
         return List.of(
                 leaf("cause", cause.word()),
                 leaf("last-error", reason.length() > ERROR_MAX ? reason.substring(0, ERROR_MAX) : reason));

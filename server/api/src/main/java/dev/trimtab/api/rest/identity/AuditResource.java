@@ -1,6 +1,5 @@
 package dev.trimtab.api.rest.identity;
 
-import dev.trimtab.core.target.Models;
 import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 import static dev.trimtab.api.rest.http.Dtos.nullIfZero;
@@ -16,6 +15,7 @@ import dev.trimtab.contract.identity.AuditPageDto;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.audit.AuditQuery;
 import dev.trimtab.core.read.ReadService;
+import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.Selector;
 import dev.trimtab.model.TargetId;
 import java.time.Instant;
@@ -58,8 +58,10 @@ public record AuditResource(AuditLog audit, ReadService reads, Models models) {
                 nullIfEmpty(page.unreachable()),
                 nullIfEmpty(each(page.missing(), gap -> new AuditGapDto(gap.node(), gap.since(), gap.until()))));
         var secrets = AuditSecrets.of(models);
-List<JsonNode> events = found.stream().flatMap(event -> secrets.masked(event, query.text("text", ""))).toList();
-return answer.toJson().set("events", Wire.write(events)); // as they are stored, since their hashes cover them
+        List<JsonNode> events = found.stream()
+                .flatMap(event -> secrets.masked(event, query.text("text", "")))
+                .toList();
+        return answer.toJson().set("events", Wire.write(events)); // as they are stored, since their hashes cover them
     }
 
     private AuditLog.Page read(Call<?> call, int limit) {

@@ -1,24 +1,29 @@
 package dev.trimtab.api.rest.identity;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.core.target.Models;
+import dev.trimtab.engine.json.SecretKeys;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.regex.Matcher;
-import dev.trimtab.core.target.Models;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.model.Path;
 import java.util.regex.Pattern;
-import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.engine.json.SecretKeys;
 import java.util.stream.Stream;
+
 /** Masks in audit events what was marked as secret after they were written. The hash of such an event is that of the stored one. */
 record AuditSecrets(List<SchemaNode> roots) {
 
-    private static final Pattern CORRECTION = Pattern.compile("(?s)(correct \\S+ (/.*?)(?: at \\S+)?, which was )(?!missing$).*");
+    private static final Pattern CORRECTION =
+            Pattern.compile("(?s)(correct \\S+ (/.*?)(?: at \\S+)?, which was )(?!missing$).*");
 
     static AuditSecrets of(Models models) {
-        return new AuditSecrets(models.all().stream().map(served -> served.model().root()).filter(SchemaNode::hasMarks).toList());
+        return new AuditSecrets(models.all().stream()
+                .map(served -> served.model().root())
+                .filter(SchemaNode::hasMarks)
+                .toList());
     }
 
     /** Nothing if a search has found the event only by a secret. */
@@ -34,7 +39,8 @@ record AuditSecrets(List<SchemaNode> roots) {
 
     private String masked(String text) {
         Matcher correction = CORRECTION.matcher(text);
-        String masked = correction.matches() && hasSecret(correction.group(2)) ? correction.group(1) + "different" : text;
+        String masked =
+                correction.matches() && hasSecret(correction.group(2)) ? correction.group(1) + "different" : text;
         for (SchemaNode root : roots) {
             masked = SecretKeys.masked(root, masked);
         }
@@ -43,7 +49,9 @@ record AuditSecrets(List<SchemaNode> roots) {
 
     private boolean hasSecret(String path) {
         try {
-            return roots.stream().flatMap(root -> root.descendant(Path.parse(path)).stream()).anyMatch(SchemaNode::hasMarks);
+            return roots.stream()
+                    .flatMap(root -> root.descendant(Path.parse(path)).stream())
+                    .anyMatch(SchemaNode::hasMarks);
         } catch (IllegalArgumentException _) {
             return true;
         }

@@ -1,15 +1,11 @@
 package dev.trimtab.api.rest.model;
 
-import java.io.IOException;
+import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.engine.validation.ServedModel;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
-
 import dev.trimtab.api.rest.call.Call;
 import dev.trimtab.api.rest.data.ModelWrites;
 import dev.trimtab.api.rest.http.Json;
@@ -23,13 +19,17 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.catalog.ModelOperations;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.model.Value;
 import io.javalin.http.Context;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Adds and removes models: PUT and DELETE of {@code /api/v1/models/{model}/{version}}.
@@ -47,28 +47,39 @@ public record ModelEntryResource(Models models, Changes changes) {
             throw TagList.failed("model " + id + " is not loaded");
         }
         byte[] entry = Json.withoutByteOrderMark(ctx.bodyAsBytes());
-var body = new Value.Json(entry, Media.ofBody(ctx).strict());
+        var body = new Value.Json(entry, Media.ofBody(ctx).strict());
         Operation operation = "*".equals(ctx.header("If-None-Match"))
                 ? new Operation.Create(TargetId.SYSTEM, path, body)
                 : new Operation.Replace(TargetId.SYSTEM, path, body);
-        ApiChangeDto answer = change(call, Stream.concat(Stream.of(operation), unsaidSecrets(id, entry)).toList());
-List<String> warnings = models.findLoaded(id).map(ServedModel::warnings).orElse(List.of());
+        ApiChangeDto answer = change(
+                call,
+                Stream.concat(Stream.of(operation), unsaidSecrets(id, entry)).toList());
+        List<String> warnings = models.findLoaded(id).map(ServedModel::warnings).orElse(List.of());
         Changes.send(
                 ctx,
-                answer.withWarnings(nullIfEmpty(Stream.concat(warnings.stream(), answer.warningsOrEmpty().stream()).toList()))); }
+                answer.withWarnings(nullIfEmpty(Stream.concat(warnings.stream(), answer.warningsOrEmpty().stream())
+                        .toList())));
+    }
 
-/** A client that says nothing of secrets reveals none. */
-private Stream<Operation> unsaidSecrets(ModelId id, byte[] entry) {
- ObjectNode unsaid = ModelOperations.members(models.secrets(id));
- try (JsonParser parser = new JsonFactory().createParser(entry)) {
-   while (parser.nextToken() != null) {
-     if (parser.currentToken() == JsonToken.FIELD_NAME) { unsaid.remove(parser.currentName().replace("trimtab-system:", "")); }
-   }
- } catch (IOException _) {
-   return Stream.empty(); // the transaction says what is wrong with it
- }
- return unsaid.isEmpty() ? Stream.empty() : Stream.of(new Operation.Update(TargetId.SYSTEM, ModelOperations.path(id), new Value.Json(unsaid.toString().getBytes(StandardCharsets.UTF_8), false)));
-}
+    /** A client that says nothing of secrets reveals none. */
+    private Stream<Operation> unsaidSecrets(ModelId id, byte[] entry) {
+        ObjectNode unsaid = ModelOperations.members(models.secrets(id));
+        try (JsonParser parser = new JsonFactory().createParser(entry)) {
+            while (parser.nextToken() != null) {
+                if (parser.currentToken() == JsonToken.FIELD_NAME) {
+                    unsaid.remove(parser.currentName().replace("trimtab-system:", ""));
+                }
+            }
+        } catch (IOException _) {
+            return Stream.empty(); // the transaction says what is wrong with it
+        }
+        return unsaid.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new Operation.Update(
+                        TargetId.SYSTEM,
+                        ModelOperations.path(id),
+                        new Value.Json(unsaid.toString().getBytes(StandardCharsets.UTF_8), false)));
+    }
 
     public void delete(Call<?> call) {
         Changes.send(call.ctx(), change(call, List.of(ModelOperations.remove(models, id(call)))));
@@ -76,9 +87,11 @@ private Stream<Operation> unsaidSecrets(ModelId id, byte[] entry) {
 
     private ApiChangeDto change(Call<?> call, List<Operation> operations) {
         WriteOptions options = changes.options(call);
-        CommitResult result =
-                changes.commit(new Changes.Request(call.principal(), operations, Map.of(), options));
-        boolean isNew = !options.dryRun() && ModelWrites.isNew(result.targets().get(TargetId.SYSTEM), operations.getFirst().path());
+        CommitResult result = changes.commit(new Changes.Request(call.principal(), operations, Map.of(), options));
+        boolean isNew = !options.dryRun()
+                && ModelWrites.isNew(
+                        result.targets().get(TargetId.SYSTEM),
+                        operations.getFirst().path());
         return changes.outcome(call.ctx(), call.principal(), result, options, isNew ? 201 : 200, options.dryRun());
     }
 

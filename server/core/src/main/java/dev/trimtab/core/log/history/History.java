@@ -1,8 +1,8 @@
 package dev.trimtab.core.log.history;
 
-import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.IdempotencyKey;
 import dev.trimtab.core.command.TargetChange;
@@ -272,9 +272,11 @@ public final class History {
 
     /** An answer of a backend, whose reason may name any place of the target: it is for those who may read all of it. */
     public TargetResult seen(Principal principal, TargetResult result) {
-        if (result.message().isEmpty()) { return result; }
-PolicyDecision reader = authorizer.decide(principal, Action.READ, result.target());
-return result.saying(reader.allows(Path.ROOT) ? reader.masked(result.message()) : HIDDEN);
+        if (result.message().isEmpty()) {
+            return result;
+        }
+        PolicyDecision reader = authorizer.decide(principal, Action.READ, result.target());
+        return result.saying(reader.allows(Path.ROOT) ? reader.masked(result.message()) : HIDDEN);
     }
 
     private Optional<Transaction> seen(Principal principal, Transaction transaction) {

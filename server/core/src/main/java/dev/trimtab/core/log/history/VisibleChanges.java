@@ -1,28 +1,28 @@
 package dev.trimtab.core.log.history;
 
-import dev.trimtab.engine.migration.HiddenSecrets;
-import dev.trimtab.core.command.Migrated;
-import dev.trimtab.model.ModelId;
-import dev.trimtab.engine.schema.SchemaNode;
-import java.util.stream.Stream;
-import dev.trimtab.model.PathElement;
 import com.google.common.collect.Maps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.CommitResult;
+import dev.trimtab.core.command.Migrated;
 import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.json.Visibility;
+import dev.trimtab.engine.migration.HiddenSecrets;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.tree.VisibleEdits;
+import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.PathElement;
 import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Shows changes as far as somebody may read what they changed. */
 public record VisibleChanges(Models models, Authorizer authorizer) {
@@ -72,7 +72,9 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
                 change.model(),
                 change.revision(),
                 shown,
-                change.migrated().map(one -> masked(one.seenBy(decision), change.model()).with(seen.apply(one.edits()), one.isWhole())),
+                change.migrated()
+                        .map(one -> masked(one.seenBy(decision), change.model())
+                                .with(seen.apply(one.edits()), one.isWhole())),
                 change.requested().filter(_ -> showsRendered).map(seen),
                 Map.of(),
                 Map.copyOf(Maps.filterKeys(change.ownedLists(), decision::allows)),
@@ -80,14 +82,24 @@ public record VisibleChanges(Models models, Authorizer authorizer) {
     }
 
     /** A leaf may have become secret since the notes were made. */
-private Migrated masked(Migrated migrated, ModelId to) {
- List<SchemaNode> roots = Stream.of(migrated.from(), to).flatMap(id -> models.findLoaded(id).stream()).map(served -> served.model().root()).toList();
- if (roots.stream().noneMatch(SchemaNode::hasMarks)) { return migrated; }
- var hidden = new HiddenSecrets(roots.getFirst(), roots.getLast());
- return new Migrated(migrated.from(), migrated.config(), migrated.notes().stream().map(hidden::in).toList(), migrated.edits(), migrated.isWhole());
-}
+    private Migrated masked(Migrated migrated, ModelId to) {
+        List<SchemaNode> roots = Stream.of(migrated.from(), to)
+                .flatMap(id -> models.findLoaded(id).stream())
+                .map(served -> served.model().root())
+                .toList();
+        if (roots.stream().noneMatch(SchemaNode::hasMarks)) {
+            return migrated;
+        }
+        var hidden = new HiddenSecrets(roots.getFirst(), roots.getLast());
+        return new Migrated(
+                migrated.from(),
+                migrated.config(),
+                migrated.notes().stream().map(hidden::in).toList(),
+                migrated.edits(),
+                migrated.isWhole());
+    }
 
-/** Nobody can say any more what was secret in it. */
+    /** Nobody can say any more what was secret in it. */
     private List<Edit> ofUnknownModel(List<Edit> edits, Principal reader, TargetId target, PolicyDecision decision) {
         PolicyDecision secrets = authorizer.decide(reader, Action.REVEAL, target);
         return edits.stream()
@@ -104,7 +116,9 @@ private Migrated masked(Migrated migrated, ModelId to) {
         };
     }
 
-private static Path masked(Path path) {
- return new Path(path.elements().stream().map(element -> new PathElement(element.name(), Maps.transformValues(element.keys(), _ -> Mask.TEXT))).toList());
-}
+    private static Path masked(Path path) {
+        return new Path(path.elements().stream()
+                .map(element -> new PathElement(element.name(), Maps.transformValues(element.keys(), _ -> Mask.TEXT)))
+                .toList());
+    }
 }

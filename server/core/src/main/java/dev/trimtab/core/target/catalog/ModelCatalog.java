@@ -1,9 +1,9 @@
 package dev.trimtab.core.target.catalog;
 
-import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.PluginSettings;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Migration;
@@ -72,13 +72,16 @@ public final class ModelCatalog {
 
     /** One model's entry, which satisfies the constraints of the system model; empty where it has none. */
     public Optional<ModelSettings> find(ModelId id, @Nullable NormalizedNode root) {
-        return list.find(keys(id), root).map(leaves -> new ModelSettings(description(id, leaves), plugin(leaves), secrets(leaves))); }
+        return list.find(keys(id), root)
+                .map(leaves -> new ModelSettings(description(id, leaves), plugin(leaves), secrets(leaves)));
+    }
 
-private static SecretPaths secrets(Map<Path, List<String>> leaves) {
- return new SecretPaths(leaf(leaves, Path.parse("/default-secrets")).map(Boolean::parseBoolean),
-   Set.copyOf(leaves.getOrDefault(Path.parse("/secret-path"), List.of())),
-   Set.copyOf(leaves.getOrDefault(Path.parse("/public-path"), List.of())));
-}
+    private static SecretPaths secrets(Map<Path, List<String>> leaves) {
+        return new SecretPaths(
+                leaf(leaves, Path.parse("/default-secrets")).map(Boolean::parseBoolean),
+                Set.copyOf(leaves.getOrDefault(Path.parse("/secret-path"), List.of())),
+                Set.copyOf(leaves.getOrDefault(Path.parse("/public-path"), List.of())));
+    }
 
     /** The migration that the entry of the newer version declares with {@code move}; empty if it has none for the other one. */
     public Optional<Migration> migration(ModelId from, ModelId to, @Nullable NormalizedNode root) {

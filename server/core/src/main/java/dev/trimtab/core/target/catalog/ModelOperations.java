@@ -1,15 +1,15 @@
 package dev.trimtab.core.target.catalog;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.trimtab.engine.schema.SecretPaths;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.PluginSettings;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.model.ModelDescription;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
@@ -34,27 +34,37 @@ public final class ModelOperations {
     }
 
     /** Adds a model from a source that knows nothing of secrets. It gets or keeps those of {@link Models#secrets}. */
-public static Operation add(Models models, ModelSettings settings) {
- return add(new ModelSettings(settings.description(), settings.plugin(), models.secrets(settings.description().id())));
-}
+    public static Operation add(Models models, ModelSettings settings) {
+        return add(new ModelSettings(
+                settings.description(),
+                settings.plugin(),
+                models.secrets(settings.description().id())));
+    }
 
-/** The members of a model's entry that say what is secret. */
-public static ObjectNode members(SecretPaths secrets) {
- ObjectNode members = JsonNodeFactory.instance.objectNode();
- secrets.defaults().ifPresent(defaults -> members.put("default-secrets", defaults));
- secrets.secret().stream().sorted().forEach(path -> members.withArrayProperty("secret-path").add(path));
- secrets.open().stream().sorted().forEach(path -> members.withArrayProperty("public-path").add(path));
- return members;
-}
+    /** The members of a model's entry that say what is secret. */
+    public static ObjectNode members(SecretPaths secrets) {
+        ObjectNode members = JsonNodeFactory.instance.objectNode();
+        secrets.defaults().ifPresent(defaults -> members.put("default-secrets", defaults));
+        secrets.secret().stream()
+                .sorted()
+                .forEach(path -> members.withArrayProperty("secret-path").add(path));
+        secrets.open().stream()
+                .sorted()
+                .forEach(path -> members.withArrayProperty("public-path").add(path));
+        return members;
+    }
 
-/** Makes the model's entry these settings. */
+    /** Makes the model's entry these settings. */
     public static Operation add(ModelSettings settings) {
         var json = new ByteArrayOutputStream();
         try (var out = new JsonFactory().createGenerator(json)) {
             out.writeStartObject();
             write(out, settings.description());
             write(out, settings.plugin());
-for (var member : members(settings.secrets()).properties()) { out.writeFieldName(member.getKey()); out.writeRawValue(member.getValue().toString()); }
+            for (var member : members(settings.secrets()).properties()) {
+                out.writeFieldName(member.getKey());
+                out.writeRawValue(member.getValue().toString());
+            }
             out.writeEndObject();
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory failed", e);

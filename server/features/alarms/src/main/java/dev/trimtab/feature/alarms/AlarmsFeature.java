@@ -1,6 +1,5 @@
 package dev.trimtab.feature.alarms;
 
-import dev.trimtab.feature.alarms.source.ModelAlarms;
 import com.google.common.base.Suppliers;
 import dev.trimtab.access.credentials.ServerCredentials;
 import dev.trimtab.adapter.kit.Access;
@@ -35,6 +34,7 @@ import dev.trimtab.feature.alarms.site.ProbeAlarms;
 import dev.trimtab.feature.alarms.site.SiteAlarms;
 import dev.trimtab.feature.alarms.source.BackendAlarms;
 import dev.trimtab.feature.alarms.source.EffectAlarms;
+import dev.trimtab.feature.alarms.source.ModelAlarms;
 import dev.trimtab.feature.alarms.source.NodeAlarms;
 import dev.trimtab.feature.alarms.source.RuleAlarms;
 import dev.trimtab.feature.alarms.source.ServerAlarms;
@@ -116,7 +116,7 @@ public final class AlarmsFeature implements Feature {
                 new ComplianceAlarms(kernel, () -> configured().compliance(), violations),
                 new SettingsAlarms(targets, kernel.models(), this::configured),
                 new ModelAlarms(kernel.models()),
-new PoolAlarms(targets, network),
+                new PoolAlarms(targets, network),
                 new DeviceAlarms(targets, network),
                 probes,
                 new SiteAlarms(targets, probes),

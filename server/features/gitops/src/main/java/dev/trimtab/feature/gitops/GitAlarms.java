@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops;
 
-import dev.trimtab.core.port.alarm.AlarmId;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.alarm.AlarmType;
 import dev.trimtab.core.port.alarm.Finding;
@@ -28,8 +28,9 @@ record GitAlarms(GitOps gitOps, Supplier<Repositories> configured) implements Al
             new AlarmType("git-error", "Correct the file that it names, or the repository's address and credentials.");
     private static final AlarmType LATCH =
             new AlarmType("latch-alert", "Look at the latched value, and set it or its policy.");
-    private static final AlarmType PLAIN = new AlarmType("plain-secret-in-git", "Seal them with 'trimtab export', commit, and change the secrets.");
-private static final String PAGE = "/git";
+    private static final AlarmType PLAIN =
+            new AlarmType("plain-secret-in-git", "Seal them with 'trimtab export', commit, and change the secrets.");
+    private static final String PAGE = "/git";
 
     @Override
     public String name() {
@@ -53,7 +54,7 @@ private static final String PAGE = "/git";
                 continue;
             }
             unread.remove(name);
-checkSecrets(repository, findings);
+            checkSecrets(repository, findings);
             if (state.has("last-error") && !RepositoryController.isPaused(state)) {
                 String text = "The repository " + name + " has an error: "
                         + state.path("last-error").asText();
@@ -73,15 +74,21 @@ checkSecrets(repository, findings);
     }
 
     private static void checkSecrets(RepositoryController repository, Findings findings) {
- AlarmId alarm = PLAIN.at(resource(repository.subject()));
- List<String> files = repository.plainSecrets().orElse(null);
- if (files == null) { findings.keep(alarm::equals); }
- else if (!files.isEmpty()) {
-  findings.raise(new Finding(alarm, Severity.MAJOR, "The repository " + repository.subject() + " has secrets as plain text in " + String.join(", ", files)).mendedAt(PAGE));
- }
-}
+        AlarmId alarm = PLAIN.at(resource(repository.subject()));
+        List<String> files = repository.plainSecrets().orElse(null);
+        if (files == null) {
+            findings.keep(alarm::equals);
+        } else if (!files.isEmpty()) {
+            findings.raise(new Finding(
+                            alarm,
+                            Severity.MAJOR,
+                            "The repository " + repository.subject() + " has secrets as plain text in "
+                                    + String.join(", ", files))
+                    .mendedAt(PAGE));
+        }
+    }
 
-private static Resource resource(String repository) {
+    private static Resource resource(String repository) {
         return Resource.of(
                 TargetId.SYSTEM,
                 Path.parse("/system/git").child(new PathElement("repository", Map.of("name", repository))));

@@ -15,6 +15,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Effect;
@@ -70,9 +71,14 @@ record Orders(Kernel kernel, Subjects subjects) {
             }
         });
         JsonNode first = operations.path(0);
+        String path = first.path("path").asText();
+        for (String member : members) {
+            path = SecretKeys.masked(
+                    kernel.targets().require(new TargetId(member)).model().root(), path);
+        }
         String title = Ascii.truncate(
                         first.path("operation").asText() + " "
-                                + first.path("path").asText() + " on "
+                                + path + " on "
                                 + first.path("selector")
                                         .asText(first.path("target").asText()),
                         TITLE_MAX,

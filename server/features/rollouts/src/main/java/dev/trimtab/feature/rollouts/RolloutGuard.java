@@ -47,7 +47,9 @@ record RolloutGuard(ReadService reads) implements Library.Guard {
     }
 
     private static boolean hasSecret(@Nullable SchemaNode node, JsonNode value) {
-        if (node == null || !node.hasSecrets()) { return node != null && node.isInSecretList(); }
+        if (node == null || !node.hasSecrets()) {
+            return node != null && node.isInSecretList();
+        }
         return value.isObject()
                 ? value.propertyStream().anyMatch(member -> hasSecret(node.child(member.getKey()), member.getValue()))
                 : !value.isArray() || value.valueStream().anyMatch(entry -> hasSecret(node, entry));

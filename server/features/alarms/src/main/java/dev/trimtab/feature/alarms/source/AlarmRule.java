@@ -97,6 +97,11 @@ public record AlarmRule(
     /** Its leaf in a model; empty if the model has none that it can watch. A rule about alarms would raise itself without end. */
     public Optional<SchemaNode> leaf(LoadedModel in) {
         boolean isOfAlarms = in.id().equals(SystemModel.ID) && leaves.overlaps(AlarmTree.ALARMS);
-        return leaves.in(in).filter(leaf -> !isOfAlarms && !leaf.config() && !leaf.isSecret() && !leaf.isInSecretList() && raises.fits(leaf));
+        return leaves.in(in)
+                .filter(leaf -> !isOfAlarms
+                        && !leaf.config()
+                        && !leaf.isSecret()
+                        && !leaf.isInSecretList()
+                        && raises.fits(leaf));
     }
 }

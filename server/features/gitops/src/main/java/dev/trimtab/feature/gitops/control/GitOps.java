@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.control;
 
-import dev.trimtab.feature.gitops.repository.GitCopies;
 import dev.trimtab.access.ownership.OwnerSource;
 import dev.trimtab.access.policy.RestoredBindings;
 import dev.trimtab.connections.CredentialsException;
@@ -28,6 +27,7 @@ import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.latch.Observer;
 import dev.trimtab.feature.gitops.plan.Exporter;
 import dev.trimtab.feature.gitops.plan.Planner;
+import dev.trimtab.feature.gitops.repository.GitCopies;
 import dev.trimtab.feature.gitops.repository.Recovery;
 import dev.trimtab.feature.gitops.repository.RepositoryController;
 import dev.trimtab.feature.gitops.repository.Services;
@@ -84,7 +84,8 @@ public final class GitOps implements AutoCloseable {
         return List.of(
                 new RepositoryValidation(
                         services.authorities(), new RevisionMarks(services.store(), services.targets())),
-                new StopRecords(services.authorities()), new GitCopies(services));
+                new StopRecords(services.authorities()),
+                new GitCopies(services));
     }
 
     /** With it, no edge can change what Git owns. */

@@ -1,7 +1,7 @@
 package dev.trimtab.feature.gitops.files;
 
-import java.util.function.UnaryOperator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A file that cannot be used, with the line and the reason. */
 public final class FileException extends RuntimeException {
@@ -51,5 +51,7 @@ public final class FileException extends RuntimeException {
         return faults;
     }
 
-FileException map(UnaryOperator<Fault> change) { return new FileException(faults.stream().map(change).toList(), isAboutReference); }
+    FileException map(UnaryOperator<Fault> change) {
+        return new FileException(faults.stream().map(change).toList(), isAboutReference);
+    }
 }

@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.files;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.adapter.git.AdapterHeader;
@@ -8,7 +7,6 @@ import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
 import dev.trimtab.document.Sealed;
-import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
@@ -16,6 +14,7 @@ import dev.trimtab.model.TargetId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads one file by the model. Whether its values are valid is for the transaction to say. For one use. */
 final class FileParser {
@@ -48,7 +47,8 @@ final class FileParser {
                 top, Values.members(schema, object(schema, top, document)), sealed, references.names(), text);
     }
 
-    private Path entry(SchemaNode list, Path path, Node node) { ObjectNode values = Values.object();
+    private Path entry(SchemaNode list, Path path, Node node) {
+        ObjectNode values = Values.object();
         for (SchemaNode key : list.keyNodes()) {
             Map<String, Node> members = mapping(list, node).members();
             Node value = members.getOrDefault(Values.name(key), members.get(key.qualifiedName()));
@@ -56,7 +56,9 @@ final class FileParser {
                 throw new DocumentException(
                         node.line(), "an entry of '" + list.name() + "' needs its key '" + key.name() + "'");
             }
-            values.set(Values.name(key), opened(key, path.child(Values.name(key)), value).orElseGet(() -> plain(key, value)));
+            values.set(
+                    Values.name(key),
+                    opened(key, path.child(Values.name(key)), value).orElseGet(() -> plain(key, value)));
         }
         return Values.entry(list, path, values);
     }
@@ -164,38 +166,54 @@ final class FileParser {
         };
     }
 
+    /** What only the model's settings mark may be plain text: the file may be older than the mark. */
+    private JsonNode leaf(SchemaNode leaf, Path path, Node node) {
+        if ((leaf.isSecret() || leaf.isMarked()) && Merge.isMask(node.json())) {
+            return node.json();
+        }
+        Optional<JsonNode> opened = opened(leaf, path, node);
+        if (opened.isPresent()) {
+            sealed.put(path, new ParsedFile.Secret(opened.get(), node.json().asText()));
+            return opened.get();
+        }
+        if (leaf.isSecretInYang()) {
+            throw new DocumentException(node.line(), "a secret must be sealed; use " + command(path));
+        }
+        JsonNode value = References.isReference(leaf, node) ? references.read(path, node) : plain(leaf, node);
+        if (leaf.isMarked()) {
+            sealed.put(path, new ParsedFile.Secret(value, null));
+        }
+        return value;
+    }
 
-/** What only the model's settings mark may be plain text: the file may be older than the mark. */
-private JsonNode leaf(SchemaNode leaf, Path path, Node node) {
- if ((leaf.isSecret() || leaf.isMarked()) && Merge.isMask(node.json())) { return node.json(); }
- Optional<JsonNode> opened = opened(leaf, path, node);
- if (opened.isPresent()) {
-   sealed.put(path, new ParsedFile.Secret(opened.get(), node.json().asText()));
-   return opened.get();
- }
- if (leaf.isSecretInYang()) { throw new DocumentException(node.line(), "a secret must be sealed; use " + command(path)); }
- JsonNode value = References.isReference(leaf, node) ? references.read(path, node) : plain(leaf, node);
- if (leaf.isMarked()) { sealed.put(path, new ParsedFile.Secret(value, null)); }
- return value;
-}
+    /** Empty if it is not sealed. A leaf that is no secret any more may still be. */
+    private Optional<JsonNode> opened(SchemaNode leaf, Path path, Node node) {
+        if (!(node instanceof Node.Scalar scalar) || !scalar.text().startsWith(Sealed.PREFIX)) {
+            return Optional.empty();
+        }
+        Path place = SealingKeys.leaf(leaf, path);
+        Optional<JsonNode> value = keys.open(target, place, scalar.text());
+        if (value.isEmpty() && (leaf.isSecret() || leaf.isMarked())) {
+            throw new DocumentException(
+                    node.line(),
+                    "the secret is sealed to another key or for another place; give the server the sealing key, or use "
+                            + command(place));
+        }
+        return value.map(json -> typed(leaf, json, node.line()));
+    }
 
-/** Empty if it is not sealed. A leaf that is no secret any more may still be. */
-private Optional<JsonNode> opened(SchemaNode leaf, Path path, Node node) {
- if (!(node instanceof Node.Scalar scalar) || !scalar.text().startsWith(Sealed.PREFIX)) { return Optional.empty(); }
- Path place = SealingKeys.leaf(leaf, path);
- Optional<JsonNode> value = keys.open(target, place, scalar.text());
- if (value.isEmpty() && (leaf.isSecret() || leaf.isMarked())) {
-   throw new DocumentException(node.line(), "the secret is sealed to another key or for another place; give the server the sealing key, or use " + command(place));
- }
- return value.map(json -> typed(leaf, json, node.line()));
-}
+    /** People seal numbers as text. */
+    private static JsonNode typed(SchemaNode leaf, JsonNode value, int line) {
+        if (!value.isTextual()
+                || leaf.kind() != Kind.LEAF
+                || !leaf.type().resolved().members().isEmpty()) {
+            return value;
+        }
+        JsonNode typed = Values.typed(leaf, new Node.Scalar(line, value.asText(), true));
+        return typed.isNull() ? value : typed;
+    }
 
-/** People seal numbers as text. */
-private static JsonNode typed(SchemaNode leaf, JsonNode value, int line) {
- if (!value.isTextual() || leaf.kind() != Kind.LEAF || !leaf.type().resolved().members().isEmpty()) { return value; }
- JsonNode typed = Values.typed(leaf, new Node.Scalar(line, value.asText(), true));
- return typed.isNull() ? value : typed;
-}
-
-private String command(Path leaf) { return "'trimtab seal --target " + target + " " + leaf + "'"; }
+    private String command(Path leaf) {
+        return "'trimtab seal --target " + target + " " + leaf + "'";
+    }
 }

@@ -18,12 +18,16 @@ public final class Layout {
     private Layout() {}
 
     /** Whether each entry of this node has a file. A list in the user's order stays in one, and a secret is never a file's name. */
-static boolean isSplit(SchemaNode node) { return !node.isSecretList() && isOutermost(node); }
+    static boolean isSplit(SchemaNode node) {
+        return !node.isSecretList() && isOutermost(node);
+    }
 
-/** The lists whose entries had files until their keys were marked as secret. */
-static Stream<SchemaNode> formerLists(SchemaNode root) { return root.marks().lists().stream().filter(Layout::isOutermost); }
+    /** The lists whose entries had files until their keys were marked as secret. */
+    static Stream<SchemaNode> formerLists(SchemaNode root) {
+        return root.marks().lists().stream().filter(Layout::isOutermost);
+    }
 
-private static boolean isOutermost(SchemaNode node) {
+    private static boolean isOutermost(SchemaNode node) {
         if (node.kind() != Kind.LIST
                 || !node.config()
                 || node.orderedByUser()

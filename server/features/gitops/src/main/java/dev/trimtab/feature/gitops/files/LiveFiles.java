@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.files;
 
-import dev.trimtab.engine.tree.SecretLeaves;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.claims.Claims;
 import dev.trimtab.claims.NodeKey;
@@ -18,6 +17,7 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathExpansion;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -130,12 +130,18 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
     }
 
     /** The entries that the reader does not see because their keys are secret. */
-public List<Path> hiddenEntries() {
- return SecretLeaves.hiddenEntries(Instance.root(visible.model()), visible.view().snapshot().root(), visible.visibility()).stream()
-   .map(entry -> entry.instance().path()).filter(entry -> !isRenderedOnly(entry)).toList();
-}
+    public List<Path> hiddenEntries() {
+        return SecretLeaves.hiddenEntries(
+                        Instance.root(visible.model()),
+                        visible.view().snapshot().root(),
+                        visible.visibility())
+                .stream()
+                .map(entry -> entry.instance().path())
+                .filter(entry -> !isRenderedOnly(entry))
+                .toList();
+    }
 
-/** Whether a path names a leaf whose value is secret. */
+    /** Whether a path names a leaf whose value is secret. */
     public boolean isSecret(Path path) {
         return root().descendant(path)
                 .filter(schema -> Values.isLeaf(schema) && schema.isSecret() && !schema.isKey())

@@ -1,9 +1,9 @@
 package dev.trimtab.feature.gitops.files;
 
-import com.google.common.collect.Maps;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.collect.Maps;
 import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
@@ -124,11 +124,12 @@ public final class Merge {
         Map<Path, JsonNode> their = Values.entries(schema, path, theirs);
         Map<Path, JsonNode> before = Values.entries(schema, path, base);
         if (schema.isSecretList() && their.keySet().removeIf(SecretEntries::isPlaceholder)) {
- // An entry that stood beside the placeholder before was taken out on purpose.
- Set<Path> known = before.keySet().stream().anyMatch(SecretEntries::isPlaceholder) ? before.keySet() : Set.of();
- Maps.filterKeys(our, entry -> !known.contains(entry)).forEach(their::putIfAbsent);
-}
-boolean inTheirOrder = schema.orderedByUser()
+            // An entry that stood beside the placeholder before was taken out on purpose.
+            Set<Path> known =
+                    before.keySet().stream().anyMatch(SecretEntries::isPlaceholder) ? before.keySet() : Set.of();
+            Maps.filterKeys(our, entry -> !known.contains(entry)).forEach(their::putIfAbsent);
+        }
+        boolean inTheirOrder = schema.orderedByUser()
                 && !our.isEmpty()
                 && !their.isEmpty()
                 && !Values.same(order(our), leaf(path, order(our), base == null ? null : order(before), order(their)));

@@ -1,10 +1,10 @@
 package dev.trimtab.feature.gitops.files;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.model.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file, read.
@@ -17,7 +17,9 @@ import java.util.Map;
 public record ParsedFile(
         Path top, ObjectNode content, Map<Path, Secret> sealed, Map<Path, String> references, String text) {
     /** A secret in both forms; {@code sealed} is null if the file has it as plain text. */
-record Secret(JsonNode value, @Nullable String sealed) {}
+    record Secret(JsonNode value, @Nullable String sealed) {}
 
-public boolean hasPlainSecrets() { return sealed.values().stream().anyMatch(secret -> secret.sealed() == null); }
+    public boolean hasPlainSecrets() {
+        return sealed.values().stream().anyMatch(secret -> secret.sealed() == null);
+    }
 }

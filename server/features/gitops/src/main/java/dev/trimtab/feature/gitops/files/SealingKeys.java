@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.files;
 
-import dev.trimtab.engine.schema.SchemaNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
@@ -9,6 +8,7 @@ import dev.trimtab.core.log.Table;
 import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -132,14 +132,21 @@ public final class SealingKeys implements RotatingKey {
     }
 
     /** For a value that a client has sent. An equal ciphertext would confirm a guess. */
-String sealAtRandom(TargetId target, Path leaf, JsonNode value) { return Sealed.seal(current().publicKey(), place(target, leaf), value.toString()); }
+    String sealAtRandom(TargetId target, Path leaf, JsonNode value) {
+        return Sealed.seal(current().publicKey(), place(target, leaf), value.toString());
+    }
 
-/** The leaf that a value is sealed for. A key is opened before its entry has a path, so it is sealed for its list. */
-static Path leaf(SchemaNode schema, Path path) {
- return schema.isKey() ? path.parent().parent().child(path.parent().elements().getLast().name()).child(Values.name(schema)) : path;
-}
+    /** The leaf that a value is sealed for. A key is opened before its entry has a path, so it is sealed for its list. */
+    static Path leaf(SchemaNode schema, Path path) {
+        return schema.isKey()
+                ? path.parent()
+                        .parent()
+                        .child(path.parent().elements().getLast().name())
+                        .child(Values.name(schema))
+                : path;
+    }
 
-/** Empty if no key opens it at this place. */
+    /** Empty if no key opens it at this place. */
     Optional<JsonNode> open(TargetId target, Path leaf, String sealed) {
         try {
             return all().stream()

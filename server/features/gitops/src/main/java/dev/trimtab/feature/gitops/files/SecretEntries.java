@@ -1,15 +1,16 @@
 package dev.trimtab.feature.gitops.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import dev.trimtab.engine.json.Mask;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
-import dev.trimtab.engine.schema.SchemaNode;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Entries with secret keys in the content of files. One whose keys are the mask is a placeholder: it stands for the entries that the file's author could not see. */
 public final class SecretEntries {
 
@@ -23,7 +24,10 @@ public final class SecretEntries {
     public static void addPlaceholder(SchemaNode root, Path top, ObjectNode content, Path hidden) {
         if (beside(root, top, content, hidden).isEmpty()) {
             ObjectNode placeholder = Values.object();
-            root.descendant(hidden).orElseThrow().keyNodes().forEach(key -> placeholder.put(Values.name(key), Mask.TEXT));
+            root.descendant(hidden)
+                    .orElseThrow()
+                    .keyNodes()
+                    .forEach(key -> placeholder.put(Values.name(key), Mask.TEXT));
             Values.set(root, top, content, hidden, Values.array(List.of(placeholder)));
         }
     }
@@ -44,13 +48,16 @@ public final class SecretEntries {
 
     private static Map<Path, JsonNode> beside(SchemaNode root, Path top, ObjectNode content, Path entry) {
         SchemaNode list = root.descendant(entry).orElseThrow();
-        return Values.entries(list, entry, Merge.member(Values.at(root, top, content, entry.parent()), Values.name(list)));
+        return Values.entries(
+                list, entry, Merge.member(Values.at(root, top, content, entry.parent()), Values.name(list)));
     }
 
     /** Whether our side of a place has such an entry that their side did not have before, so that its author cannot know of it. */
     public static boolean areUnknownAt(SchemaNode root, Merge.Place place) {
         return root.descendant(place.path())
-                .filter(schema -> !in(schema, place.path(), place.base()).toList().containsAll(in(schema, place.path(), place.ours()).toList()))
+                .filter(schema -> !in(schema, place.path(), place.base())
+                        .toList()
+                        .containsAll(in(schema, place.path(), place.ours()).toList()))
                 .isPresent();
     }
 
@@ -61,7 +68,9 @@ public final class SecretEntries {
         if (value.isArray()) {
             return value.valueStream().flatMap(entry -> in(schema, Values.entry(schema, path, entry), entry));
         }
-        return schema.isSecretList() ? Stream.of(path)
-                : schema.children().stream().flatMap(child -> in(child, path.child(Values.name(child)), value.get(Values.name(child))));
+        return schema.isSecretList()
+                ? Stream.of(path)
+                : schema.children().stream()
+                        .flatMap(child -> in(child, path.child(Values.name(child)), value.get(Values.name(child))));
     }
 }

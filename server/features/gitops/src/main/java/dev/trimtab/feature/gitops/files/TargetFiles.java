@@ -1,13 +1,10 @@
 package dev.trimtab.feature.gitops.files;
 
-import dev.trimtab.engine.json.Mask;
-import java.util.regex.Pattern;
-import dev.trimtab.engine.json.SecretKeys;
-import com.google.common.collect.Sets;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.common.collect.Sets;
 import dev.trimtab.document.DocumentException;
 import dev.trimtab.document.DocumentReader;
 import dev.trimtab.document.Node;
@@ -15,6 +12,8 @@ import dev.trimtab.document.edit.InvalidYamlException;
 import dev.trimtab.document.edit.YamlEditor;
 import dev.trimtab.document.edit.YamlText;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.schema.SchemaNode.Kind;
 import dev.trimtab.model.Path;
@@ -28,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,11 +39,11 @@ public final class TargetFiles {
     private final Map<String, FileText> files;
     private final SealingKeys keys;
     private final Map<String, SchemaNode> lists = new HashMap<>();
-    
-/** The lists whose files count as a part of {@value Layout#REST}, by their folders. */
-private final Map<String, SchemaNode> formerLists = new HashMap<>();
 
-private @Nullable Map<String, FileException.Fault> namesakes;
+    /** The lists whose files count as a part of {@value Layout#REST}, by their folders. */
+    private final Map<String, SchemaNode> formerLists = new HashMap<>();
+
+    private @Nullable Map<String, FileException.Fault> namesakes;
     private @Nullable ReferenceCounts referenceCounts;
 
     public TargetFiles(TargetId target, SchemaNode root, TargetFolder folder, SealingKeys keys) {
@@ -53,13 +53,14 @@ private @Nullable Map<String, FileException.Fault> namesakes;
         this.files = folder.files();
         this.keys = keys;
         Layout.lists(root).forEach(list -> lists.put(Layout.folder(list), list));
-Layout.formerLists(root).forEach(list -> formerLists.put(Layout.folder(list), list));
-lists.putAll(formerLists);
+        Layout.formerLists(root).forEach(list -> formerLists.put(Layout.folder(list), list));
+        lists.putAll(formerLists);
     }
 
     /** What may be configuration and is not read. While there is any, a missing file is no evidence that its entry is gone. */
     public List<FileException.Fault> unread() {
-        return Stream.concat(folder.links(lists.keySet()).stream(), folder.misnamed(lists.keySet()).stream()).map(this::masked)
+        return Stream.concat(folder.links(lists.keySet()).stream(), folder.misnamed(lists.keySet()).stream())
+                .map(this::masked)
                 .toList();
     }
 
@@ -89,40 +90,49 @@ lists.putAll(formerLists);
     }
 
     public Set<String> names() {
- Set<String> former = former();
- return former.isEmpty() ? files.keySet() : Sets.union(Sets.difference(files.keySet(), former), Set.of(Layout.REST));
-}
+        Set<String> former = former();
+        return former.isEmpty()
+                ? files.keySet()
+                : Sets.union(Sets.difference(files.keySet(), former), Set.of(Layout.REST));
+    }
 
-/** The files that are named after a secret. They are read with {@value Layout#REST}, and whoever writes that deletes them. */
-public Set<String> former() {
- return formerLists.isEmpty() ? Set.of() : new TreeSet<>(Sets.filter(files.keySet(), name -> formerLists.containsKey(folderOf(name))));
-}
+    /** The files that are named after a secret. They are read with {@value Layout#REST}, and whoever writes that deletes them. */
+    public Set<String> former() {
+        return formerLists.isEmpty()
+                ? Set.of()
+                : new TreeSet<>(Sets.filter(files.keySet(), name -> formerLists.containsKey(folderOf(name))));
+    }
 
-private static String folderOf(String name) { return name.substring(0, name.lastIndexOf('/') + 1); }
+    private static String folderOf(String name) {
+        return name.substring(0, name.lastIndexOf('/') + 1);
+    }
 
-/** Whether a file has a marked secret as plain text. False if it cannot be read. */
-public boolean hasPlainSecrets(String name) {
- ParsedFile file = lists.getOrDefault(folderOf(name), root).hasMarks() ? readIfValid(name) : null;
- return file != null && file.hasPlainSecrets();
-}
+    /** Whether a file has a marked secret as plain text. False if it cannot be read. */
+    public boolean hasPlainSecrets(String name) {
+        ParsedFile file = lists.getOrDefault(folderOf(name), root).hasMarks() ? readIfValid(name) : null;
+        return file != null && file.hasPlainSecrets();
+    }
 
-public Path masked(Path path) { return SecretKeys.masked(root, path); }
+    public Path masked(Path path) {
+        return SecretKeys.masked(root, path);
+    }
 
-/** The server opens sealed keys for anybody's plan, so no fault repeats one. */
-FileException.Fault masked(FileException.Fault fault) {
- String file = fault.file();
- String reason = SecretKeys.masked(root, fault.reason());
- for (String former : formerLists.keySet()) {
-   String name = "(?<=" + Pattern.quote(target + "/" + former) + ")[^ ]+";
-   file = file.replaceAll(name, Mask.TEXT);
-   reason = reason.replaceAll(name, Mask.TEXT);
- }
- return new FileException.Fault(file, fault.line(), reason);
-}
+    /** The server opens sealed keys for anybody's plan, so no fault repeats one. */
+    FileException.Fault masked(FileException.Fault fault) {
+        String file = fault.file();
+        String reason = SecretKeys.masked(root, fault.reason());
+        for (String former : formerLists.keySet()) {
+            String name = "(?<=" + Pattern.quote(target + "/" + former) + ")[^ ]+";
+            file = file.replaceAll(name, Mask.TEXT);
+            reason = reason.replaceAll(name, Mask.TEXT);
+        }
+        return new FileException.Fault(file, fault.line(), reason);
+    }
 
     /** The names of the files that are not the same in both; all, if one that they may refer to is not. */
     public Set<String> differingFrom(TargetFiles other) {
-        Set<String> names = new TreeSet<>(names()); names.addAll(other.names());
+        Set<String> names = new TreeSet<>(names());
+        names.addAll(other.names());
         if (folder.hasSameReferable(other.folder)) {
             names.removeIf(name -> Objects.equals(id(name), other.id(name)));
         }
@@ -161,24 +171,36 @@ FileException.Fault masked(FileException.Fault fault) {
             ParsedFile parsed = parse(name, schema, text(file));
             if (isRest) {
                 addContainers(root, parsed.content());
-return withFormer(parsed); } else if (!schema.isSecretList() && !Layout.file(root, parsed.top()).equals(name)) {
+                return withFormer(parsed);
+            } else if (!schema.isSecretList()
+                    && !Layout.file(root, parsed.top()).equals(name)) {
                 throw new DocumentException(
                         1, "the file of " + parsed.top() + " must be named " + Layout.file(root, parsed.top()));
             }
             return parsed;
         } catch (DocumentException e) {
-            throw new FileException(List.of(masked(new FileException.Fault(target + "/" + name, e.line(), e.reason())))); 
-} catch (FileException e) { throw e.map(this::masked); } }
+            throw new FileException(
+                    List.of(masked(new FileException.Fault(target + "/" + name, e.line(), e.reason()))));
+        } catch (FileException e) {
+            throw e.map(this::masked);
+        }
+    }
 
-private ParsedFile withFormer(ParsedFile rest) {
- Set<String> former = former();
- for (String name : former) {
-   if (!SecretEntries.add(root, Objects.requireNonNull(read(name)), rest)) {
-     throw new FileException(target + "/" + name, 0, "its entry is there twice, with other values; keep the one in " + Layout.REST);
-   }
- }
- return former.isEmpty() ? rest : new ParsedFile(Path.ROOT, Values.members(root, rest.content()), rest.sealed(), rest.references(), rest.text());
-}
+    private ParsedFile withFormer(ParsedFile rest) {
+        Set<String> former = former();
+        for (String name : former) {
+            if (!SecretEntries.add(root, Objects.requireNonNull(read(name)), rest)) {
+                throw new FileException(
+                        target + "/" + name,
+                        0,
+                        "its entry is there twice, with other values; keep the one in " + Layout.REST);
+            }
+        }
+        return former.isEmpty()
+                ? rest
+                : new ParsedFile(
+                        Path.ROOT, Values.members(root, rest.content()), rest.sealed(), rest.references(), rest.text());
+    }
 
     private ParsedFile parse(String name, SchemaNode schema, String text) {
         return new FileParser(target, keys, new References(target, name, folder)).parse(schema, text);
@@ -355,7 +377,8 @@ private ParsedFile withFormer(ParsedFile rest) {
             return References.to(referred);
         }
         if (Values.isLeaf(schema)) {
-            return schema.isSecret() || schema.isMarked() ? sealed(SealingKeys.leaf(schema, path), value, known.get(path))
+            return schema.isSecret() || schema.isMarked()
+                    ? sealed(SealingKeys.leaf(schema, path), value, known.get(path))
                     : readable(schema, value);
         }
         if (value.isArray()) {
@@ -392,8 +415,14 @@ private ParsedFile withFormer(ParsedFile rest) {
     /** Somebody who sees only the mask leaves the secret as the file has it. */
     private JsonNode sealed(Path path, JsonNode value, ParsedFile.@Nullable Secret known) {
         if (known != null && (Merge.isMask(value) || Values.same(value, known.value()))) {
-            return TextNode.valueOf(Objects.requireNonNullElseGet(known.sealed(), () -> keys.sealAtRandom(target, path, known.value())));
+            return TextNode.valueOf(Objects.requireNonNullElseGet(
+                    known.sealed(), () -> keys.sealAtRandom(target, path, known.value())));
         }
-        return Merge.isMask(value) ? value : TextNode.valueOf(known != null && known.sealed() == null ? keys.sealAtRandom(target, path, value) : keys.seal(target, path, value));
+        return Merge.isMask(value)
+                ? value
+                : TextNode.valueOf(
+                        known != null && known.sealed() == null
+                                ? keys.sealAtRandom(target, path, value)
+                                : keys.seal(target, path, value));
     }
 }

@@ -1,12 +1,9 @@
 package dev.trimtab.feature.gitops.plan;
 
-import java.util.Collection;
-import dev.trimtab.feature.gitops.files.Layout;
-import com.google.common.collect.Multimap;
-import com.google.common.collect.Multimaps;
-import dev.trimtab.feature.gitops.files.SecretEntries;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.Multimaps;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.read.ReadService;
@@ -15,15 +12,18 @@ import dev.trimtab.engine.json.Mask;
 import dev.trimtab.feature.gitops.authority.Authorities;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.FileText;
+import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.Merge;
 import dev.trimtab.feature.gitops.files.ParsedFile;
 import dev.trimtab.feature.gitops.files.SealingKeys;
+import dev.trimtab.feature.gitops.files.SecretEntries;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.files.TargetFolder;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -92,12 +92,17 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
             export.partial().add(live.target());
         }
         Multimap<Path, Path> hidden = Multimaps.index(
- live.hiddenEntries().stream().filter(live.visible().visibility().withSecretEntries()::visible).toList(), entry -> Layout.top(live.root(), entry));
-live.files().forEach((name, top) -> {
+                live.hiddenEntries().stream()
+                        .filter(live.visible().visibility().withSecretEntries()::visible)
+                        .toList(),
+                entry -> Layout.top(live.root(), entry));
+        live.files().forEach((name, top) -> {
             Map<String, String> texts;
             try {
                 texts = texts(live, top, old, hidden.get(top), export);
-if (top.isRoot()) { old.former().forEach(former -> export.gone().add(live.target() + "/" + former)); }
+                if (top.isRoot()) {
+                    old.former().forEach(former -> export.gone().add(live.target() + "/" + former));
+                }
             } catch (FileException e) {
                 if (e.isAboutReference()) {
                     throw e;
@@ -105,7 +110,10 @@ if (top.isRoot()) { old.former().forEach(former -> export.gone().add(live.target
                 export.skipped().addAll(e.faults());
                 texts = Map.of(
                         name,
-                        folder.files().getOrDefault(name, FileText.of("{}\n")).text().get());
+                        folder.files()
+                                .getOrDefault(name, FileText.of("{}\n"))
+                                .text()
+                                .get());
             }
             texts.forEach((file, text) -> export.files().put(live.target() + "/" + file, text));
         });
@@ -118,10 +126,12 @@ if (top.isRoot()) { old.former().forEach(former -> export.gone().add(live.target
     }
 
     /** Only somebody who sees all of a file may replace one that cannot be read; for others that is a {@link FileException}. */
-    private static Map<String, String> texts(LiveFiles live, Path top, TargetFiles old, Collection<Path> hidden, Export export) {
-String name = Layout.file(live.root(), top);
+    private static Map<String, String> texts(
+            LiveFiles live, Path top, TargetFiles old, Collection<Path> hidden, Export export) {
+        String name = Layout.file(live.root(), top);
         ObjectNode content = Objects.requireNonNull(live.read(top));
-        boolean isMasked = !hidden.isEmpty() || (live.root().hasSecrets() && content.toString().contains(Mask.JSON));
+        boolean isMasked = !hidden.isEmpty()
+                || (live.root().hasSecrets() && content.toString().contains(Mask.JSON));
         if (isMasked) {
             export.masked().add(live.target());
         }
@@ -138,9 +148,9 @@ String name = Layout.file(live.root(), top);
         return old.texts(top, withPlaceholders(live, top, (ObjectNode) Objects.requireNonNull(merged), hidden), file);
     }
 
-private static ObjectNode withPlaceholders(LiveFiles live, Path top, ObjectNode content, Collection<Path> hidden) {
- ObjectNode all = hidden.isEmpty() ? content : content.deepCopy();
- hidden.forEach(entry -> SecretEntries.addPlaceholder(live.root(), top, all, entry));
- return all;
-}
+    private static ObjectNode withPlaceholders(LiveFiles live, Path top, ObjectNode content, Collection<Path> hidden) {
+        ObjectNode all = hidden.isEmpty() ? content : content.deepCopy();
+        hidden.forEach(entry -> SecretEntries.addPlaceholder(live.root(), top, all, entry));
+        return all;
+    }
 }

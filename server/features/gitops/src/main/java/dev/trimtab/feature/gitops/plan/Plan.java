@@ -1,6 +1,5 @@
 package dev.trimtab.feature.gitops.plan;
 
-import java.util.Optional;
 import com.google.common.hash.Hashing;
 import dev.trimtab.core.command.Mistake;
 import dev.trimtab.core.command.Operation;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -56,7 +56,9 @@ public record Plan(
         operations.forEach(one -> places.append(one.getClass().getSimpleName())
                 .append(' ')
                 .append(one.target())
-                .append(Optional.ofNullable(files.get(one.target())).map(its -> its.masked(one.path())).orElse(one.path()))
+                .append(Optional.ofNullable(files.get(one.target()))
+                        .map(its -> its.masked(one.path()))
+                        .orElse(one.path()))
                 .append('\n'));
         return Hashing.sha256().hashString(places, StandardCharsets.UTF_8).toString();
     }

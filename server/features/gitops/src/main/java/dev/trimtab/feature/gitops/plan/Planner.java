@@ -143,11 +143,11 @@ public record Planner(
         PolicyDecision writer = visible.authorizer().decide(principal, Action.WRITE, live.target());
         AllocatedLeaves allocated = authorities.allocated(live.target());
         List<Path> hidden = live.hiddenEntries();
-var merge = new Merge(place -> {
-if (place.theirs() == null && hidden.stream().anyMatch(place.path()::contains)) {
- plan.notes().kept().add(new Place(live.target(), files.masked(place.path())));
- return Merge.Choice.OURS;
-}
+        var merge = new Merge(place -> {
+            if (place.theirs() == null && hidden.stream().anyMatch(place.path()::contains)) {
+                plan.notes().kept().add(new Place(live.target(), files.masked(place.path())));
+                return Merge.Choice.OURS;
+            }
             if (place.theirs() == null && (allocated.has(place.path()) || live.isRenderedOnly(place.path()))) {
                 return Merge.Choice.DESCEND;
             }

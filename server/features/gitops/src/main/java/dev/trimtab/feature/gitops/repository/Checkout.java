@@ -171,12 +171,14 @@ final class Checkout {
     }
 
     /** Gives a file a new content. */
-void write(TargetId target, TargetFiles files, Path top, ObjectNode content, @Nullable ParsedFile old) {
- files.texts(top, content, old).forEach((file, text) -> put(target, file, text));
- if (top.isRoot()) { files.former().forEach(former -> put(target, former, null)); }
-}
+    void write(TargetId target, TargetFiles files, Path top, ObjectNode content, @Nullable ParsedFile old) {
+        files.texts(top, content, old).forEach((file, text) -> put(target, file, text));
+        if (top.isRoot()) {
+            files.former().forEach(former -> put(target, former, null));
+        }
+    }
 
-/** Makes the edits a commit in the clone; false if there are none. */
+    /** Makes the edits a commit in the clone; false if there are none. */
     boolean commit(Remote.Note note) throws BackendException {
         if (edits.isEmpty()) {
             return false;

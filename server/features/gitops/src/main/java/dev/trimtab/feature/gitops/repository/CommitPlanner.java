@@ -1,7 +1,5 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.feature.gitops.files.SecretEntries;
-import dev.trimtab.engine.json.SecretKeys;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.access.ownership.Owner;
@@ -14,6 +12,7 @@ import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.feature.gitops.authority.AllocatedLeaves;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
@@ -21,6 +20,7 @@ import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.Merge;
 import dev.trimtab.feature.gitops.files.Operations;
+import dev.trimtab.feature.gitops.files.SecretEntries;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.files.Values;
 import dev.trimtab.feature.gitops.plan.Plan;
@@ -213,10 +213,12 @@ final class CommitPlanner {
                     return Merge.Choice.OURS;
                 }
                 Merge.Choice choice = choice(live, authority, place, base == null, aligns);
-if (choice == Merge.Choice.THEIRS && place.theirs() == null && SecretEntries.areUnknownAt(live.root(), place)) {
- noteNotApplied(live, place.path());
- return Merge.Choice.OURS;
-}
+                if (choice == Merge.Choice.THEIRS
+                        && place.theirs() == null
+                        && SecretEntries.areUnknownAt(live.root(), place)) {
+                    noteNotApplied(live, place.path());
+                    return Merge.Choice.OURS;
+                }
                 if (choice == Merge.Choice.THEIRS && place.theirs() == null && live.isSecret(place.path())) {
                     deletedSecrets.add(place.path());
                 }
@@ -241,15 +243,18 @@ if (choice == Merge.Choice.THEIRS && place.theirs() == null && SecretEntries.are
                 throw new FileException(
                         file,
                         0,
-                        "it lacks the secret " + SecretKeys.masked(live.root(), secret) + ", and may come from the adapter git. Export the target, or"
-                                + " write " + Mask.TEXT + " as the value; a later commit can delete it");
+                        "it lacks the secret " + SecretKeys.masked(live.root(), secret)
+                                + ", and may come from the adapter git. Export the target, or" + " write " + Mask.TEXT
+                                + " as the value; a later commit can delete it");
             }
         }
     }
 
-    private void noteNotApplied(LiveFiles live, Path path) { notApplied.add(Position.leaf(live.target(), SecretKeys.masked(live.root(), path))); }
+    private void noteNotApplied(LiveFiles live, Path path) {
+        notApplied.add(Position.leaf(live.target(), SecretKeys.masked(live.root(), path)));
+    }
 
-private Checkout base(String commit) throws BackendException {
+    private Checkout base(String commit) throws BackendException {
         if (!commit.equals(checkout.commit()) && !bases.containsKey(commit)) {
             bases.put(commit, new Checkout(remote, services.keys(), commit));
         }

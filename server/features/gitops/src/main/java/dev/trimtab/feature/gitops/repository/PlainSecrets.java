@@ -1,19 +1,20 @@
 package dev.trimtab.feature.gitops.repository;
 
-import java.util.HashMap;
-import dev.trimtab.feature.gitops.files.Layout;
-import java.util.List;
-import java.util.Map;
 import com.google.common.collect.Maps;
 import dev.trimtab.engine.schema.MarkedSecrets;
-import org.jspecify.annotations.Nullable;
+import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.feature.gitops.files.Layout;
+import dev.trimtab.feature.gitops.files.TargetFiles;
+import dev.trimtab.feature.gitops.settings.RepositorySettings;
+import dev.trimtab.model.TargetId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.trimtab.feature.gitops.settings.RepositorySettings;
-import dev.trimtab.engine.schema.SchemaNode;
 import java.util.Set;
-import dev.trimtab.feature.gitops.files.TargetFiles;
-import dev.trimtab.model.TargetId;
+import org.jspecify.annotations.Nullable;
+
 /** Finds the files of a repository that have marked secrets as plain text. It reads only what has changed. One thread looks; any may ask. */
 final class PlainSecrets {
 
@@ -30,21 +31,30 @@ final class PlainSecrets {
     }
 
     /** The files, and the folders of those that are named after a secret; empty before the first look. */
-    Optional<List<String>> found() { return found; }
+    Optional<List<String>> found() {
+        return found;
+    }
 
     void look(Checkout checkout) {
         Map<Version, Boolean> now = new HashMap<>();
         for (TargetId target : services.targetsOf(repository)) {
-            services.targets().find(target).map(view -> view.model().root()).filter(SchemaNode::hasMarks)
+            services.targets()
+                    .find(target)
+                    .map(view -> view.model().root())
+                    .filter(SchemaNode::hasMarks)
                     .ifPresent(root -> look(target, checkout.files(target, root), root.marks(), now));
         }
         known = now;
-        found = Optional.of(Maps.filterValues(now, isPlain -> isPlain).keySet().stream().map(Version::file).sorted().toList());
+        found = Optional.of(Maps.filterValues(now, isPlain -> isPlain).keySet().stream()
+                .map(Version::file)
+                .sorted()
+                .toList());
     }
 
     private void look(TargetId target, TargetFiles files, MarkedSecrets marks, Map<Version, Boolean> now) {
         Set<String> former = files.former();
-        former.forEach(name -> now.put(new Version(target + "/" + name.substring(0, name.lastIndexOf('/') + 1), null, marks), true));
+        former.forEach(name ->
+                now.put(new Version(target + "/" + name.substring(0, name.lastIndexOf('/') + 1), null, marks), true));
         for (String name : files.names()) {
             if (former.isEmpty() || !name.equals(Layout.REST)) {
                 var version = new Version(target + "/" + name, files.id(name), marks);

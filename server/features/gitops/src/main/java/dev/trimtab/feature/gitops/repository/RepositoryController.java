@@ -61,10 +61,7 @@ public final class RepositoryController implements Controller {
     public RepositoryController(Services services, RepositorySettings repository) {
         this.services = services;
         this.repository = repository;
-        remote = services.open(
-                repository.git(),
-                repository.pushCredentials(),
-                services.cloneOf(repository));
+        remote = services.open(repository.git(), repository.pushCredentials(), services.cloneOf(repository));
         rounds = new RepositorySync(services, repository, remote);
         state = new RepositoryState(services, repository);
         branches = new ChangeBranches(services, repository, remote);
@@ -91,9 +88,11 @@ public final class RepositoryController implements Controller {
     }
 
     /** The files with marked secrets as plain text; empty while that is not known. */
-public Optional<List<String>> plainSecrets() { return rounds.plainSecrets(); }
+    public Optional<List<String>> plainSecrets() {
+        return rounds.plainSecrets();
+    }
 
-/** How many latched leaves need attention. */
+    /** How many latched leaves need attention. */
     public long alerts() {
         return alerts;
     }

@@ -1,12 +1,11 @@
 package dev.trimtab.feature.gitops.repository;
 
-import dev.trimtab.engine.schema.MarkedSecrets;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.trimtab.access.ownership.Overrides;
 import dev.trimtab.adapter.git.Remote;
 import dev.trimtab.adapter.kit.BackendException;
 import dev.trimtab.core.feed.TargetView;
+import dev.trimtab.engine.schema.MarkedSecrets;
 import dev.trimtab.feature.gitops.files.FileException;
 import dev.trimtab.feature.gitops.files.Values;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
@@ -16,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,8 @@ final class RepositorySync {
     private final Map<TargetId, ModelId> models = new HashMap<>();
 
     private final Map<TargetId, MarkedSecrets> marks = new HashMap<>();
-private final PlainSecrets plainSecrets;
-private Position position;
+    private final PlainSecrets plainSecrets;
+    private Position position;
     /** The files at the position; null before the first round. */
     private @Nullable Checkout checkout;
 
@@ -57,7 +57,7 @@ private Position position;
         follower = new Follower(services, repository, remote, writer, requests);
         latcher = new Latcher(services, repository, remote, requests);
         unread = new UnreadTargets(services, repository);
-plainSecrets = new PlainSecrets(services, repository);
+        plainSecrets = new PlainSecrets(services, repository);
         position = Position.load(services.store(), repository);
     }
 
@@ -85,9 +85,11 @@ plainSecrets = new PlainSecrets(services, repository);
         return latcher.alerts();
     }
 
-    Optional<List<String>> plainSecrets() { return plainSecrets.found(); }
+    Optional<List<String>> plainSecrets() {
+        return plainSecrets.found();
+    }
 
-/** Whether a target has got another model or other secrets since the last call, which its files may not fit. */
+    /** Whether a target has got another model or other secrets since the last call, which its files may not fit. */
     private boolean hasMigrated() {
         long system = services.targets()
                 .find(TargetId.SYSTEM)
@@ -102,9 +104,12 @@ plainSecrets = new PlainSecrets(services, repository);
                         ? models.put(target, view.model().id())
                         : null;
                 hasMigrated |= before != null && !before.equals(view.model().id());
-MarkedSecrets now = view.model().root().marks();
-MarkedSecrets earlier = marks.put(target, now);
-if (before != null && earlier != null && !earlier.leaves().equals(now.leaves())) { writer.repair(target); hasMigrated = true; }
+                MarkedSecrets now = view.model().root().marks();
+                MarkedSecrets earlier = marks.put(target, now);
+                if (before != null && earlier != null && !earlier.leaves().equals(now.leaves())) {
+                    writer.repair(target);
+                    hasMigrated = true;
+                }
             }
         }
         return hasMigrated;
@@ -205,7 +210,7 @@ if (before != null && earlier != null && !earlier.leaves().equals(now.leaves()))
         seen = files.commit();
         rollouts = progress;
         writer.pushed(next.written);
-plainSecrets.look(files);
+        plainSecrets.look(files);
         services.unrestored().forgetReleases(target -> next.known.contains(target.value()));
         latcher.pushBranches(position); // last, so that a forge that refuses new branches holds up nothing else
         latcher.sample(position, files);

@@ -66,5 +66,7 @@ public record Services(
         return new Remote(git, pushCredentials, AdapterHost.access(allowed, credentials), clone);
     }
 
-Path cloneOf(RepositorySettings repository) { return clones.resolve(repository.name() + ".git"); }
+    Path cloneOf(RepositorySettings repository) {
+        return clones.resolve(repository.name() + ".git");
+    }
 }

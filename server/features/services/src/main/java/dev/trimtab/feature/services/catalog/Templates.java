@@ -1,17 +1,17 @@
 package dev.trimtab.feature.services.catalog;
 
-import java.util.stream.Collectors;
-import dev.trimtab.engine.schema.MarkedSecrets;
-import java.util.Set;
 import dev.trimtab.document.DocumentException;
+import dev.trimtab.engine.schema.MarkedSecrets;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.feature.services.template.Template;
 import dev.trimtab.model.ModelId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The compiled templates of a catalog. Immutable.
@@ -24,7 +24,8 @@ public record Templates(
         Map<String, Template> compiled,
         Map<String, String> faults,
         RuleOrder order,
-        Map<ModelId, Optional<ServedModel>> found, Set<MarkedSecrets> marks) {
+        Map<ModelId, Optional<ServedModel>> found,
+        Set<MarkedSecrets> marks) {
 
     static Templates of(Catalog catalog, Function<ModelId, Optional<ServedModel>> models) {
         Map<String, Template> compiled = new TreeMap<>();
@@ -45,11 +46,15 @@ public record Templates(
                 faults.put(definition.name(), String.valueOf(e.getMessage()));
             }
         }
-        return new Templates(compiled, faults, new RuleOrder(compiled), found, marks(found)); }
+        return new Templates(compiled, faults, new RuleOrder(compiled), found, marks(found));
+    }
 
-private static Set<MarkedSecrets> marks(Map<ModelId, Optional<ServedModel>> found) {
- return found.values().stream().flatMap(Optional::stream).map(served -> served.model().root().marks()).collect(Collectors.toSet());
-}
+    private static Set<MarkedSecrets> marks(Map<ModelId, Optional<ServedModel>> found) {
+        return found.values().stream()
+                .flatMap(Optional::stream)
+                .map(served -> served.model().root().marks())
+                .collect(Collectors.toSet());
+    }
 
     public Optional<Template> of(Offer offer) {
         return Optional.ofNullable(compiled.get(offer.definition().name()));
@@ -57,7 +62,8 @@ private static Set<MarkedSecrets> marks(Map<ModelId, Optional<ServedModel>> foun
 
     /** Whether they were compiled for these very models. */
     boolean areFor(Function<ModelId, Optional<ServedModel>> models) {
-        return marks.equals(marks(found)) && found.entrySet().stream()
-                .allMatch(one -> models.apply(one.getKey()).equals(one.getValue()));
+        return marks.equals(marks(found))
+                && found.entrySet().stream()
+                        .allMatch(one -> models.apply(one.getKey()).equals(one.getValue()));
     }
 }

@@ -121,7 +121,8 @@ record ShapeFiller(
             String canonical = type.canonical(type.normalize(type.parse(value)));
             return canonical.equals(value) ? value : canonical; // the claims on a constant share its text
         } catch (InvalidValueException e) {
-            boolean mayBeHidden = leaf.isSecret() || leaf.isMarked() || !scope.read().isEmpty();
+            boolean mayBeHidden =
+                    leaf.isSecret() || leaf.isMarked() || !scope.read().isEmpty();
             throw text.fault(
                     "does not fit " + leaf.path() + (mayBeHidden ? " (" + e.rule() + ")" : ": " + e.message()));
         }

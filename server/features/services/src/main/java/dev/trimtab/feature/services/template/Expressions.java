@@ -122,9 +122,13 @@ public final class Expressions {
                         "'" + text + "' depends on the order of entries; select an entry by its keys, or use for-each");
             }
             expression.dependencies().places().forEach(place -> checkSecret(place.schema(), leaf, line));
-if (leaf != null && leaf.isMarked() && expression.results().stream().map(place -> place.schema().node()).anyMatch(source -> !source.isSecret() && !source.isMarked())) {
- warnOfPlainSecret(leaf, line);
-}
+            if (leaf != null
+                    && leaf.isMarked()
+                    && expression.results().stream()
+                            .map(place -> place.schema().node())
+                            .anyMatch(source -> !source.isSecret() && !source.isMarked())) {
+                warnOfPlainSecret(leaf, line);
+            }
             reads.addAll(expression.dependencies().places());
             for (Declarations.NamedValue value :
                     Maps.filterKeys(declared.values(), expression::uses).values()) {
@@ -140,11 +144,13 @@ if (leaf != null && leaf.isMarked() && expression.results().stream().map(place -
     }
 
     /** It is no fault: the template may be older than the mark. */
-void warnOfPlainSecret(SchemaNode leaf, int line) {
- declared.warnings().add("line " + line + ": " + leaf.path() + " is a secret, but readers see its source; take it from a secret leaf of the instance");
-}
+    void warnOfPlainSecret(SchemaNode leaf, int line) {
+        declared.warnings()
+                .add("line " + line + ": " + leaf.path()
+                        + " is a secret, but readers see its source; take it from a secret leaf of the instance");
+    }
 
-private void warn(List<String> flags, int line) {
+    private void warn(List<String> flags, int line) {
         flags.forEach(flag -> declared.warnings()
                 .add("line " + line + ": the condition '" + flag + "' holds also when that leaf is false; write " + flag
                         + " = 'true', or boolean(" + flag + ") to ask whether it is set"));

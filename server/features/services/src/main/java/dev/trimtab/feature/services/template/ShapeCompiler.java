@@ -239,8 +239,8 @@ final class ShapeCompiler {
     private Text text(SchemaNode leaf, String source, int line) {
         Text text = expressions.text(source, line, context, leaf);
         if (text.expressions().isEmpty() && leaf.isMarked()) {
-expressions.warnOfPlainSecret(leaf, line);
-} else if (text.expressions().isEmpty() && leaf.isSecret()) {
+            expressions.warnOfPlainSecret(leaf, line);
+        } else if (text.expressions().isEmpty() && leaf.isSecret()) {
             throw new DocumentException(
                     line,
                     leaf.path() + " is a secret, and a template is not; take it from a secret leaf of the instance");

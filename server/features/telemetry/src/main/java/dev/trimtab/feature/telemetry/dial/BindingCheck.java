@@ -77,7 +77,11 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
                         .ifPresent(problem -> violations.add(violation("dial", dial.leaf(), problem))));
         after.scrapes().stream()
                 .filter(scrape -> !before.scrapes().contains(scrape))
-                .forEach(scrape -> problem(scrape.leaf(), leaf -> !leaf.isSecret() && !leaf.isInSecretList(), "a leaf that is not secret", null)
+                .forEach(scrape -> problem(
+                                scrape.leaf(),
+                                leaf -> !leaf.isSecret() && !leaf.isInSecretList(),
+                                "a leaf that is not secret",
+                                null)
                         .ifPresent(problem -> violations.add(violation("scrape", scrape.leaf(), problem))));
         return Verdict.ofSettings(violations);
     }
@@ -95,7 +99,8 @@ record BindingCheck(SystemSection<Bindings> section, Models models) implements A
         return Stream.concat(bound.labels().values().stream(), Stream.ofNullable(setting))
                 .filter(other -> versions.stream()
                         .noneMatch(model -> other.in(model)
-                                .filter(leaf -> !leaf.isSecret() && !leaf.isInSecretList()
+                                .filter(leaf -> !leaf.isSecret()
+                                        && !leaf.isInSecretList()
                                         && isBeside(leaf, bound.in(model).orElseThrow()))
                                 .isPresent()))
                 .findFirst()

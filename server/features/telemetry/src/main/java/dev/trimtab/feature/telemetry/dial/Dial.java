@@ -72,7 +72,8 @@ record Dial(
     static boolean canShow(SchemaNode leaf) {
         return !leaf.config()
                 && !leaf.isKey()
-                && !leaf.isSecret() && !leaf.isInSecretList()
+                && !leaf.isSecret()
+                && !leaf.isInSecretList()
                 && (LeafValues.isNumber(leaf) || leaf.type().resolved().definition() instanceof BooleanTypeDefinition);
     }
 }
