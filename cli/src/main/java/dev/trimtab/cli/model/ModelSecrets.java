@@ -1,9 +1,7 @@
 package dev.trimtab.cli.model;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.client.ApiClient;
@@ -20,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code models secrets MODEL}. */
 final class ModelSecrets {
@@ -74,14 +73,19 @@ final class ModelSecrets {
         open.stream().filter(path -> !secretPaths.contains(path)).forEach(publicPaths::add);
         open.forEach(secretPaths::remove);
         String entry = ModelUpdate.entry(model);
-return Stream.of(new OperationDto("update", "system", null, entry, Json.object().put("default-secrets", !declines)),
- replace(entry + "/secret-path", secretPaths), replace(entry + "/public-path", publicPaths)); }
+        return Stream.of(
+                new OperationDto("update", "system", null, entry, Json.object().put("default-secrets", !declines)),
+                replace(entry + "/secret-path", secretPaths),
+                replace(entry + "/public-path", publicPaths));
+    }
 
-private static OperationDto replace(String list, Set<String> paths) {
- ArrayNode values = Json.object().arrayNode();
- paths.forEach(values::add);
- return paths.isEmpty() ? new OperationDto("delete", "system", null, list, null) : new OperationDto("replace", "system", null, list, values);
-}
+    private static OperationDto replace(String list, Set<String> paths) {
+        ArrayNode values = Json.object().arrayNode();
+        paths.forEach(values::add);
+        return paths.isEmpty()
+                ? new OperationDto("delete", "system", null, list, null)
+                : new OperationDto("replace", "system", null, list, values);
+    }
 
     private static Set<String> paths(ApiClient api, ModelDto model, String setting) {
         return ModelUpdate.setting(api, model, setting)

@@ -87,7 +87,8 @@ class RemovedTargetTest {
             var report = new StateReport(
                     new TargetState(SHOP, Set.of("default"), new StateReports(server.targets(), Clock.systemUTC())),
                     "default",
-                    Clock.systemUTC(), text -> text);
+                    Clock.systemUTC(),
+                    text -> text);
             var releases = new Releases(
                     server.store(),
                     server.targets(),
