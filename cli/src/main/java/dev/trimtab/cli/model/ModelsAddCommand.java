@@ -111,6 +111,12 @@ final class ModelsAddCommand implements Callable<Integer> {
     @Option(names = "--strict", description = "refuses a model with faults; the default with files")
     private boolean strict;
 
+    @Option(names = "--secret", paramLabel = "PATH", description = ModelSecrets.SECRET)
+    private List<String> secretPaths = List.of();
+
+    @Option(names = "--public", paramLabel = "PATH", description = ModelSecrets.PUBLIC)
+    private List<String> publicPaths = List.of();
+
     @Option(
             names = "--jar",
             paramLabel = "NAME",
@@ -181,6 +187,12 @@ final class ModelsAddCommand implements Callable<Integer> {
         ObjectNode body = sources.put("title", title);
         if (!preferred.isEmpty()) {
             preferred.forEach(body.putArray("preferred-module")::add);
+        }
+        if (!secretPaths.isEmpty()) {
+            secretPaths.stream().distinct().forEach(body.putArray("secret-path")::add);
+        }
+        if (!publicPaths.isEmpty()) {
+            publicPaths.stream().distinct().forEach(body.putArray("public-path")::add);
         }
         body.remove("quirk");
         Stream.concat(quirks.stream(), isLenient ? Stream.of(LENIENT) : Stream.empty())

@@ -17,6 +17,7 @@ import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
 import dev.trimtab.engine.schema.Content;
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -99,6 +101,13 @@ final class ConfiguredRouter implements AutoCloseable {
         });
         next.connect(sessions.incrementAndGet());
         return next;
+    }
+
+    /** Makes paths secret until the router is closed. */
+    void mark(String... paths) {
+        MODELS.require(new ModelId("net", "1.0.0"))
+                .model()
+                .mark(new SecretPaths(Optional.empty(), Set.of(paths), Set.of()));
     }
 
     static String json(String text) {
@@ -218,5 +227,6 @@ final class ConfiguredRouter implements AutoCloseable {
     public void close() {
         southbound.close();
         server.close();
+        mark();
     }
 }

@@ -6,8 +6,8 @@ import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.log.history.History;
+import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.failure.Failure;
-import dev.trimtab.model.Path;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.Problem;
@@ -93,7 +93,7 @@ final class Outcomes {
                 && change.isOnlyRendered()
                 && parts.reads()
                         .find(reader, Action.READ, answer.target())
-                        .filter(target -> target.visibility().seesAllOf(Path.ROOT))
+                        .filter(VisibleTarget::isWhole)
                         .isEmpty();
         return isHidden ? "the reason is shown to those who may read all of the target" : answer.message();
     }

@@ -47,6 +47,7 @@ final class ModelFiles implements Translation {
         return node.kind() == kind
                 && node.config()
                 && !node.isSecret()
+                && !node.isSecretList()
                 && node.equals(Objects.requireNonNull(node.parent()).child(node.name()));
     }
 

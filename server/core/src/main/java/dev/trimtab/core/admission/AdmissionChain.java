@@ -13,6 +13,7 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.failure.FailureException;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,6 +67,11 @@ public final class AdmissionChain {
         Map<Path, String> all = new LinkedHashMap<>();
         checks.forEach(check -> all.putAll(check.warnings(system)));
         return all;
+    }
+
+    /** As {@link AdmissionCheck#copiesOf}, for all checks. */
+    public List<String> copiesOf(List<TargetId> some) {
+        return checks.stream().flatMap(check -> check.copiesOf(some).stream()).toList();
     }
 
     private List<RulePaths> rules(@Nullable NormalizedNode system) {

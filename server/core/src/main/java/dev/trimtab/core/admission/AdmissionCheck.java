@@ -3,6 +3,7 @@ package dev.trimtab.core.admission;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.model.Path;
+import dev.trimtab.model.TargetId;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ public interface AdmissionCheck {
     /** Its settings in a configuration of {@code system} that are valid and probably not meant so: a sentence for each place. */
     default Map<Path, String> warnings(@Nullable NormalizedNode system) {
         return Map.of();
+    }
+
+    /** Where its feature has put the values of these targets outside the store: a sentence for each place. */
+    default List<String> copiesOf(List<TargetId> targets) {
+        return List.of();
     }
 
     /** Called on the caller's thread when its denial has refused a command that was no dry run. */

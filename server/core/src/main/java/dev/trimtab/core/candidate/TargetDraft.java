@@ -3,10 +3,12 @@ package dev.trimtab.core.candidate;
 import com.google.common.collect.Sets;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.TreeDraft;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.engine.tree.KeptEntries;
 import dev.trimtab.engine.tree.KeptSecrets;
 import dev.trimtab.engine.tree.TreeEdits;
 import dev.trimtab.model.Path;
@@ -38,6 +40,7 @@ public final class TargetDraft {
     private final Set<TargetId> recipients = new HashSet<>();
 
     private List<Step> steps;
+    private Visibility author = Visibility.ALL;
     private Consumer<TreeDraft> output = _ -> {};
     private @Nullable List<Step> withAllocations;
     private @Nullable ValidatedChange validated;
@@ -63,6 +66,10 @@ public final class TargetDraft {
 
     public LoadedModel model() {
         return model;
+    }
+
+    void keepEntriesHiddenFrom(Visibility visibility) {
+        author = visibility;
     }
 
     List<Step> steps() {
@@ -155,8 +162,21 @@ public final class TargetDraft {
 
     private void change(List<Step> all, TreeDraft draft) {
         migration.ifPresent(begun -> TreeEdits.put(draft, model, Instance.root(model), begun.root()));
-        all.forEach(step -> mistakes.attempt(step.operation(), () -> execute(step, model, draft)));
+        all.forEach(step -> mistakes.attempt(step.operation(), () -> executeKeeping(step, draft)));
         mistakes.failIfAny(baseSnapshot.tree().target());
+    }
+
+    private void executeKeeping(Step step, TreeDraft draft) {
+        KeptEntries kept = step instanceof Step.Write write
+                        && write.operation() instanceof Operation.Replace
+                        && write.at().schema().hasSecretLists()
+                ? KeptEntries.of(draft, model, write.at(), author)
+                : null;
+        execute(step, model, draft);
+        List<Violation> lost = kept == null ? List.of() : kept.restore();
+        if (!lost.isEmpty()) {
+            throw new Failure.Invalid(step.operation().target(), lost).asException();
+        }
     }
 
     static void execute(Step step, LoadedModel model, TreeDraft draft) {

@@ -5,6 +5,7 @@ import dev.trimtab.engine.schema.CanonicalPaths;
 import dev.trimtab.engine.schema.Existence;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
+import dev.trimtab.engine.tree.SecretText;
 import dev.trimtab.engine.validation.ConstraintIndexes;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Path;
@@ -93,5 +94,10 @@ public record TargetSnapshot(
 
     public Optional<NormalizedNode> read(YangInstanceIdentifier id) {
         return intended.readNode(id);
+    }
+
+    /** A text about it or its backend, without its marked secrets. */
+    public String masked(String text) {
+        return model().root().hasMarks() ? SecretText.masked(model(), root(), text) : text;
     }
 }

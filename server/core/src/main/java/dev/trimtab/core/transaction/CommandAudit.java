@@ -6,17 +6,19 @@ import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.command.TargetChange;
+import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.audit.AuditEvent.Outcome;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.failure.Failure.FailedPrecondition.Place;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.model.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Writes the outcomes of commands to the audit log. Dry runs change nothing and are told only if they are denied. */
-record CommandAudit(Audit audit) {
+record CommandAudit(Audit audit, Targets targets) {
     void done(Command command, AuditEvent.Action action, CommitResult result) {
         if (!command.dryRun()) {
             record(
@@ -59,7 +61,7 @@ record CommandAudit(Audit audit) {
         if (!operations.isEmpty()) {
             List<String> what = operations.stream()
                     .limit(AuditEvent.WHAT_MAX)
-                    .map(CommandAudit::words)
+                    .map(this::describe)
                     .toList();
             new AuditEvent(command.principal(), action, what, operations.size(), outcome, transaction)
                     .naming(Stream.concat(operations.stream().map(one -> new Place(one.target(), one.path())), changed))
@@ -67,8 +69,8 @@ record CommandAudit(Audit audit) {
         }
     }
 
-    /** Without the value. */
-    private static String words(Operation operation) {
+    /** Without the value, and without secret keys. */
+    private String describe(Operation operation) {
         String verb = switch (operation) {
             case Operation.Delete _ -> "delete";
             case Operation.Replace _ -> "replace";
@@ -77,6 +79,9 @@ record CommandAudit(Audit audit) {
             case Operation.Create _ -> "create";
             case Operation.Require _ -> "require";
         };
-        return verb + " " + operation.target() + " " + operation.path();
+        return verb + " " + operation.target() + " "
+                + targets.findLoaded(operation.target())
+                        .map(view -> SecretKeys.masked(view.model().root(), operation.path()))
+                        .orElse(operation.path());
     }
 }

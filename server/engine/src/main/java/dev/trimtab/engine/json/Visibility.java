@@ -1,5 +1,6 @@
 package dev.trimtab.engine.json;
 
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 
 /**
@@ -74,6 +75,16 @@ public interface Visibility {
 
     /** With the write-only secrets that the reader's rights cover. For code that seals or compares them, and shows none. */
     default Visibility withWriteOnly() {
+        return this;
+    }
+
+    /** The same in a model: an entry whose key is a secret is visible only if that is revealed. */
+    default Visibility in(SchemaNode root) {
+        return root.hasSecretLists() && !equals(ALL) ? new WithoutSecretEntries(withSecretEntries(), root) : this;
+    }
+
+    /** What the right to read covers, whatever is secret. For code that masks the keys itself. */
+    default Visibility withSecretEntries() {
         return this;
     }
 }

@@ -7,6 +7,7 @@ import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.read.VisibleTarget;
 import dev.trimtab.engine.json.JsonWriter;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.json.ValueReader;
 import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.CanonicalPaths;
@@ -70,7 +71,10 @@ record ResolvedOperation(
     }
 
     private Operation with(@Nullable Value value) {
-        Path path = at.path();
+        return with(at.path(), value);
+    }
+
+    private Operation with(Path path, @Nullable Value value) {
         return switch (operation) {
             case Operation.Create(var target, var _, var _) ->
                 new Operation.Create(target, path, requireNonNull(value));
@@ -214,7 +218,10 @@ record ResolvedOperation(
     }
 
     /** The operation as it is shown: of a secret that is in its value, only that it is there. */
-    Operation masked() {
+    Operation masked(Visibility reader) {
+        if (SecretKeys.hiddenEntry(model.root(), at.path(), reader::reveals).isPresent()) {
+            return with(SecretKeys.masked(model.root(), at.path()), new Value.Json(Mask.JSON.getBytes(UTF_8), true));
+        }
         if (!at.schema().hasSecrets() || !(operation.value() instanceof Value.Json(byte[] _, boolean strict))) {
             return operation;
         }

@@ -5,6 +5,7 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.log.BackendId;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.audit.AuditEvent;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.PathResolver;
@@ -22,7 +23,7 @@ public record Corrections(Audit audit, Principal timer) {
             BackendId backend, LoadedModel model, List<Edit> all, @Nullable Principal requester, HashedLeaves hashed) {
         List<String> lines = all.stream()
                 .limit(Drift.EDITS_MAX)
-                .map(edit -> "correct " + backend.target() + " " + edit.path()
+                .map(edit -> "correct " + backend.target() + " " + SecretKeys.masked(model.root(), edit.path())
                         + (backend.isDefault() ? "" : " at " + backend.name()) + ", which was "
                         + overwritten(edit, PathResolver.logged(model, edit.path()), hashed))
                 .toList();

@@ -3,6 +3,7 @@ package dev.trimtab.core.target.catalog;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.PluginSettings;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SecretPaths;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.Migration;
@@ -71,7 +72,15 @@ public final class ModelCatalog {
 
     /** One model's entry, which satisfies the constraints of the system model; empty where it has none. */
     public Optional<ModelSettings> find(ModelId id, @Nullable NormalizedNode root) {
-        return list.find(keys(id), root).map(leaves -> new ModelSettings(description(id, leaves), plugin(leaves)));
+        return list.find(keys(id), root)
+                .map(leaves -> new ModelSettings(description(id, leaves), plugin(leaves), secrets(leaves)));
+    }
+
+    private static SecretPaths secrets(Map<Path, List<String>> leaves) {
+        return new SecretPaths(
+                leaf(leaves, Path.parse("/default-secrets")).map(Boolean::parseBoolean),
+                Set.copyOf(leaves.getOrDefault(Path.parse("/secret-path"), List.of())),
+                Set.copyOf(leaves.getOrDefault(Path.parse("/public-path"), List.of())));
     }
 
     /** The migration that the entry of the newer version declares with {@code move}; empty if it has none for the other one. */

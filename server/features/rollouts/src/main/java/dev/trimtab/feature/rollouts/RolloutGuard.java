@@ -48,7 +48,7 @@ record RolloutGuard(ReadService reads) implements Library.Guard {
 
     private static boolean hasSecret(@Nullable SchemaNode node, JsonNode value) {
         if (node == null || !node.hasSecrets()) {
-            return false;
+            return node != null && node.isInSecretList();
         }
         return value.isObject()
                 ? value.propertyStream().anyMatch(member -> hasSecret(node.child(member.getKey()), member.getValue()))

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.gitops.files;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A file that cannot be used, with the line and the reason. */
 public final class FileException extends RuntimeException {
@@ -48,5 +49,9 @@ public final class FileException extends RuntimeException {
 
     public List<Fault> faults() {
         return faults;
+    }
+
+    FileException map(UnaryOperator<Fault> change) {
+        return new FileException(faults.stream().map(change).toList(), isAboutReference);
     }
 }

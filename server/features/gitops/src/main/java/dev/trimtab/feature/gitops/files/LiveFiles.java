@@ -17,6 +17,7 @@ import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathExpansion;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.util.List;
@@ -126,6 +127,18 @@ public record LiveFiles(VisibleTarget visible, Claims claims) {
     public boolean wouldShow(Path path) {
         Visibility visibility = visible.visibility();
         return visibility.visible(path) && (!isSecret(path.parent()) || visibility.reveals(path.parent()));
+    }
+
+    /** The entries that the reader does not see because their keys are secret. */
+    public List<Path> hiddenEntries() {
+        return SecretLeaves.hiddenEntries(
+                        Instance.root(visible.model()),
+                        visible.view().snapshot().root(),
+                        visible.visibility())
+                .stream()
+                .map(entry -> entry.instance().path())
+                .filter(entry -> !isRenderedOnly(entry))
+                .toList();
     }
 
     /** Whether a path names a leaf whose value is secret. */

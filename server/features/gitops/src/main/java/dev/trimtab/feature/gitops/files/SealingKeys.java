@@ -8,6 +8,7 @@ import dev.trimtab.core.log.Table;
 import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.document.Sealed;
 import dev.trimtab.engine.failure.Failure;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import java.time.Duration;
@@ -128,6 +129,21 @@ public final class SealingKeys implements RotatingKey {
 
     String seal(TargetId target, Path leaf, JsonNode value) {
         return current().seal(place(target, leaf), value.toString());
+    }
+
+    /** For a value that a client has sent. An equal ciphertext would confirm a guess. */
+    String sealAtRandom(TargetId target, Path leaf, JsonNode value) {
+        return Sealed.seal(current().publicKey(), place(target, leaf), value.toString());
+    }
+
+    /** The leaf that a value is sealed for. A key is opened before its entry has a path, so it is sealed for its list. */
+    static Path leaf(SchemaNode schema, Path path) {
+        return schema.isKey()
+                ? path.parent()
+                        .parent()
+                        .child(path.parent().elements().getLast().name())
+                        .child(Values.name(schema))
+                : path;
     }
 
     /** Empty if no key opens it at this place. */

@@ -161,12 +161,20 @@ final class Checkout {
                 ours,
                 before == null ? null : before.read(top),
                 live.read(top));
-        if (old == null || !Values.same(ours, merged)) {
+        if (old == null || !Values.same(ours, merged) || (repairs && old.hasPlainSecrets())) {
             if (merged instanceof ObjectNode content) {
-                files.texts(top, content, old).forEach((file, text) -> put(live.target(), file, text));
+                write(live.target(), files, top, content, old);
             } else {
                 put(live.target(), name, null);
             }
+        }
+    }
+
+    /** Gives a file a new content. */
+    void write(TargetId target, TargetFiles files, Path top, ObjectNode content, @Nullable ParsedFile old) {
+        files.texts(top, content, old).forEach((file, text) -> put(target, file, text));
+        if (top.isRoot()) {
+            files.former().forEach(former -> put(target, former, null));
         }
     }
 

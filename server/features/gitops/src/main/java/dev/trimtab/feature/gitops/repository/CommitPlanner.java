@@ -12,6 +12,7 @@ import dev.trimtab.core.feed.TargetView;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.failure.Failure;
 import dev.trimtab.engine.json.Mask;
+import dev.trimtab.engine.json.SecretKeys;
 import dev.trimtab.feature.gitops.authority.AllocatedLeaves;
 import dev.trimtab.feature.gitops.authority.Authority;
 import dev.trimtab.feature.gitops.files.FileException;
@@ -19,6 +20,7 @@ import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.LiveFiles;
 import dev.trimtab.feature.gitops.files.Merge;
 import dev.trimtab.feature.gitops.files.Operations;
+import dev.trimtab.feature.gitops.files.SecretEntries;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.files.Values;
 import dev.trimtab.feature.gitops.plan.Plan;
@@ -211,6 +213,12 @@ final class CommitPlanner {
                     return Merge.Choice.OURS;
                 }
                 Merge.Choice choice = choice(live, authority, place, base == null, aligns);
+                if (choice == Merge.Choice.THEIRS
+                        && place.theirs() == null
+                        && SecretEntries.areUnknownAt(live.root(), place)) {
+                    noteNotApplied(live, place.path());
+                    return Merge.Choice.OURS;
+                }
                 if (choice == Merge.Choice.THEIRS && place.theirs() == null && live.isSecret(place.path())) {
                     deletedSecrets.add(place.path());
                 }
@@ -235,10 +243,15 @@ final class CommitPlanner {
                 throw new FileException(
                         file,
                         0,
-                        "it lacks the secret " + secret + ", and may come from the adapter git. Export the target, or"
-                                + " write " + Mask.TEXT + " as the value; a later commit can delete it");
+                        "it lacks the secret " + SecretKeys.masked(live.root(), secret)
+                                + ", and may come from the adapter git. Export the target, or" + " write " + Mask.TEXT
+                                + " as the value; a later commit can delete it");
             }
         }
+    }
+
+    private void noteNotApplied(LiveFiles live, Path path) {
+        notApplied.add(Position.leaf(live.target(), SecretKeys.masked(live.root(), path)));
     }
 
     private Checkout base(String commit) throws BackendException {
@@ -258,7 +271,7 @@ final class CommitPlanner {
         Path path = place.path();
         if (authority.override(path).filter(Overrides.Entry::isPause).isPresent()) {
             if (!Values.same(place.base(), place.theirs())) {
-                notApplied.add(Position.leaf(live.target(), path));
+                noteNotApplied(live, path);
             }
             return Merge.Choice.OURS;
         }
@@ -279,7 +292,7 @@ final class CommitPlanner {
                     && authority.owners(path).contains(Owner.GIT)) {
                 return Merge.Choice.DESCEND;
             }
-            notApplied.add(Position.leaf(live.target(), path));
+            noteNotApplied(live, path);
             contested.computeIfAbsent(live.target(), _ -> new HashSet<>()).add(Layout.top(live.root(), path));
             return Merge.Choice.DESCEND;
         }

@@ -61,10 +61,7 @@ public final class RepositoryController implements Controller {
     public RepositoryController(Services services, RepositorySettings repository) {
         this.services = services;
         this.repository = repository;
-        remote = services.open(
-                repository.git(),
-                repository.pushCredentials(),
-                services.clones().resolve(repository.name() + ".git"));
+        remote = services.open(repository.git(), repository.pushCredentials(), services.cloneOf(repository));
         rounds = new RepositorySync(services, repository, remote);
         state = new RepositoryState(services, repository);
         branches = new ChangeBranches(services, repository, remote);
@@ -88,6 +85,11 @@ public final class RepositoryController implements Controller {
     /** Whether its state says that a restore has paused it, which is no fault. */
     public static boolean isPaused(JsonNode state) {
         return state.path("last-error").asText().equals(PAUSED);
+    }
+
+    /** The files with marked secrets as plain text; empty while that is not known. */
+    public Optional<List<String>> plainSecrets() {
+        return rounds.plainSecrets();
     }
 
     /** How many latched leaves need attention. */

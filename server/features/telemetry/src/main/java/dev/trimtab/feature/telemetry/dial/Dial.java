@@ -73,6 +73,7 @@ record Dial(
         return !leaf.config()
                 && !leaf.isKey()
                 && !leaf.isSecret()
+                && !leaf.isInSecretList()
                 && (LeafValues.isNumber(leaf) || leaf.type().resolved().definition() instanceof BooleanTypeDefinition);
     }
 }
