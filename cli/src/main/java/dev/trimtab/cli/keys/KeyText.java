@@ -41,7 +41,7 @@ final class KeyText {
 
     static boolean isDone(KeysDto status) {
         return status.olderDataKeys().isEmpty()
-                && status.nodes().stream().allMatch(node -> node.stage().equals("success"));
+                && status.nodes().stream().allMatch(node -> node.stage().equals("done"));
     }
 
     static String progress(KeysDto status) {
