@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class NodeCommands extends Handler.Abstract {
     private static final Logger log = LoggerFactory.getLogger(NodeCommands.class);
     private static final int BODY_BYTES_MAX = 64 << 10;
+    /** Three times as long as a leader waits for the answer to a chunk of a snapshot. */
+    private static final Duration TRANSFER_STALLED = Duration.ofSeconds(15);
+
     private static final Duration POLL = Duration.ofMillis(500);
     private static final Duration LOG_POLL = Duration.ofMillis(100);
     /** Longer than an election and the start of the leader's services. */
@@ -66,6 +69,10 @@ public final class NodeCommands extends Handler.Abstract {
     public List<Controller> controllers() {
         return List.of(
                 Periodic.onEveryNode("cluster-snapshots", POLL, maintenance::compact),
+                Periodic.onEveryNode(
+                        "cluster-failed-transfers",
+                        TRANSFER_STALLED,
+                        () -> node.member().ifPresent(RaftMember::deleteFailedTransfers)),
                 Periodic.onEveryNode("cluster-membership", POLL, maintenance::checkMembership),
                 Periodic.onEveryNode(
                         "cluster-connections", POLL, () -> node.member().ifPresent(RaftMember::dropDeadConnections)),

@@ -5,6 +5,7 @@ import dev.trimtab.core.log.StoreState;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.store.node.ClusterTls;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
@@ -56,6 +57,7 @@ public final class RaftMember implements AutoCloseable {
     private final ClusterReplica state;
     private final RatisMachine machine;
     private final OldEntries oldEntries;
+    private final FailedTransfers transfers;
     private final RaftServer server;
     private final RaftServer.Division division;
     private final DivisionInfo info;
@@ -91,6 +93,7 @@ public final class RaftMember implements AutoCloseable {
         this.state = new ClusterReplica(Replica.open(data, settings), cluster.versionKnown());
         this.machine = new RatisMachine(data, membership, state);
         this.oldEntries = new OldEntries(cluster, membership, data, machine);
+        this.transfers = new FailedTransfers(machine.getStateMachineStorage().received());
         machine.getStateMachineStorage().repair();
         var files = new RatisLogFiles(membership, data);
         files.cutTornEntry();
@@ -264,6 +267,17 @@ public final class RaftMember implements AutoCloseable {
     /** Whether it is time for a snapshot, if one is wanted after every {@code logBytes}. */
     public boolean isSnapshotDue(long logBytes) {
         return machine.isSnapshotDue(logBytes);
+    }
+
+    /** Deletes the parts of snapshots that have stopped arriving since the last call. */
+    public void deleteFailedTransfers() {
+        synchronized (division) { // Ratis holds this lock while it writes a chunk
+            try {
+                transfers.deleteStalled();
+            } catch (IOException e) {
+                throw new UncheckedIOException("a snapshot that did not arrive whole cannot be deleted", e);
+            }
+        }
     }
 
     /** Takes a snapshot, and deletes the log before it. */
