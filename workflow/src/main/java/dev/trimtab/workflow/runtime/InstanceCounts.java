@@ -1,5 +1,6 @@
 package dev.trimtab.workflow.runtime;
 
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.engine.tree.Edit;
@@ -8,6 +9,7 @@ import dev.trimtab.model.TargetId;
 import dev.trimtab.workflow.State;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,13 +30,17 @@ public final class InstanceCounts {
     private final Targets targets;
     private final Definitions definitions;
     private final Instances instances;
+    private final InstantSource clock;
+    private final AgeLimit age;
     private Map<Path, String> shown = Map.of();
     private Instant looked = Instant.MIN;
 
-    public InstanceCounts(Targets targets, Definitions definitions, Instances instances) {
+    public InstanceCounts(Targets targets, Definitions definitions, Instances instances, InstantSource clock) {
         this.targets = targets;
         this.definitions = definitions;
         this.instances = instances;
+        this.clock = clock;
+        this.age = new AgeLimit(clock);
     }
 
     /**
@@ -43,14 +49,15 @@ public final class InstanceCounts {
      * @param savePosition saves how far the log was read, and gives that index. An instance keeps its transaction from starting it again;
      *     once it is deleted, only the position does.
      */
-    public void look(Instant now, LongSupplier savePosition) {
-        if (now.isBefore(looked.plus(PACE))) {
+    public void look(LongSupplier savePosition) {
+        Instant now = clock.instant();
+        if (!now.isBefore(looked) && now.isBefore(looked.plus(PACE))) {
             return;
         }
         looked = now;
         List<Instances.Kept> all = instances.all();
         show(all, now);
-        List<Instances.Kept> old = old(all, now);
+        List<Instances.Kept> old = old(all);
         if (!old.isEmpty()) {
             String unfinished = Triggers.idPrefix(savePosition.getAsLong() + 1); // it may be retried
             List<RecordChange> removals = old.stream()
@@ -94,16 +101,17 @@ public final class InstanceCounts {
         return Objects.requireNonNull(kept.instance().ended());
     }
 
-    private static List<Instances.Kept> old(List<Instances.Kept> all, Instant now) {
+    private List<Instances.Kept> old(List<Instances.Kept> all) {
         List<Instances.Kept> ended = all.stream()
                 .filter(kept -> kept.instance().ended() != null)
                 .sorted(Comparator.comparing(InstanceCounts::end).reversed())
                 .toList();
         List<Instances.Kept> old = new ArrayList<>();
+        Instant limit = age.of(KEPT, () -> ended.stream().map(InstanceCounts::end));
         long bytes = 0;
         for (int i = 0; i < ended.size(); i++) {
             bytes += ended.get(i).record().value().length;
-            if (i >= ENDED_MAX || bytes > ENDED_BYTES_MAX || end(ended.get(i)).isBefore(now.minus(KEPT))) {
+            if (i >= ENDED_MAX || bytes > ENDED_BYTES_MAX || end(ended.get(i)).isBefore(limit)) {
                 old.add(ended.get(i));
             }
         }

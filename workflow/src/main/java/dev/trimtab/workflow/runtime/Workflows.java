@@ -149,13 +149,13 @@ public final class Workflows implements AutoCloseable {
                 "workflow-changes", parts.store(), ChangeHandler.position(parts.store()), changes, parts.clock());
         runner.listeners().watch(consumer::wake);
         stops.push(parts.targets().feed().watch(consumer::wake));
-        var overview = new InstanceCounts(parts.targets(), definitions, instances);
+        var overview = new InstanceCounts(parts.targets(), definitions, instances, parts.clock());
         List<Controller> controllers = List.of(
                 consumer,
                 runner,
                 polling("workflow-schedules", triggers::pollSchedules),
                 polling("workflow-state-triggers", triggers::pollState),
-                polling("workflow-cleanup", () -> overview.look(parts.clock().instant(), consumer::savePosition)));
+                polling("workflow-cleanup", () -> overview.look(consumer::savePosition)));
         controllers.forEach(controller -> stops.push(supervisor.start(controller)::close));
     }
 

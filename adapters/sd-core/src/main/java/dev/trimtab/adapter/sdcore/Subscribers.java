@@ -9,6 +9,7 @@ import dev.trimtab.adapter.kit.BackendUnavailableException;
 import dev.trimtab.adapter.kit.CacheFile;
 import dev.trimtab.adapter.kit.http.Answer;
 import dev.trimtab.adapter.kit.http.JsonHttp;
+import dev.trimtab.connections.AgeLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -71,6 +72,7 @@ final class Subscribers {
     private final JsonHttp http;
     private final Listings listings;
     private final Clock clock;
+    private final AgeLimit age;
     private final CacheFile file;
     private final ObjectNode reports;
 
@@ -78,6 +80,7 @@ final class Subscribers {
         this.http = http;
         this.listings = listings;
         this.clock = clock;
+        this.age = new AgeLimit(clock);
         this.file = file;
         this.reports = reports;
     }
@@ -142,21 +145,24 @@ final class Subscribers {
                     imsi,
                     subscriber(sessions, before.path(imsi), registered, imsi).put(SERVED, served.contains(imsi)));
         }
-        before.forEachEntry((imsi, was) -> remember(now, imsi, was, registered));
+        Instant limit = age.of(
+                REMEMBERED,
+                () -> before.findValuesAsText("last-connected").stream().map(Instant::parse));
+        before.forEachEntry((imsi, was) -> remember(now, imsi, was, registered, limit));
         annotate.accept(now);
         keep(core, now);
         return now;
     }
 
     /** A subscriber who loses service leaves the core's list. */
-    private void remember(ObjectNode now, String imsi, JsonNode was, Registered registered) {
+    private void remember(ObjectNode now, String imsi, JsonNode was, Registered registered, Instant limit) {
         if (now.has(imsi) || !was.has("last-connected")) {
             return;
         }
         Instant last = was.path("connected").asText("No").equals("No")
                 ? Instant.parse(was.path("last-connected").asText())
                 : clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        if (last.plus(REMEMBERED).isAfter(clock.instant())) {
+        if (last.isAfter(limit)) {
             ObjectNode absent = entry(now, imsi).put("last-connected", last.toString());
             if (!registered.problem().isEmpty()) {
                 absent.put(REASON, registered.problem());

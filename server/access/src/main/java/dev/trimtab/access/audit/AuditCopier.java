@@ -1,6 +1,7 @@
 package dev.trimtab.access.audit;
 
 import dev.trimtab.access.audit.AuditPeers.Peer;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.runtime.controller.Controller;
 import dev.trimtab.core.runtime.controller.Periodic;
 import java.io.IOException;
@@ -45,7 +46,7 @@ public final class AuditCopier {
     public AuditCopier(Path audit, AuditSettings settings, AuditPeers peers, InstantSource clock) {
         this.audit = audit;
         this.peers = peers;
-        this.bounds = new CopyBounds(audit, settings, clock);
+        this.bounds = new CopyBounds(audit, settings, new AgeLimit(clock));
     }
 
     /** Two, so that a member that does not answer delays no copy of the leader's events. */

@@ -1,6 +1,7 @@
 package dev.trimtab.access.audit;
 
 import com.google.common.collect.Comparators;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.port.audit.AuditEvent;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -34,6 +35,7 @@ final class AuditFiles implements AutoCloseable {
     private final Path folder;
     private final AuditSettings settings;
     private final InstantSource clock;
+    private final AgeLimit age;
     private final StringBuilder buffer = new StringBuilder();
 
     /** Of the files that are no longer written, as far as that was needed. */
@@ -56,6 +58,7 @@ final class AuditFiles implements AutoCloseable {
         this.folder = folder;
         this.settings = settings;
         this.clock = clock;
+        this.age = new AgeLimit(clock);
         this.last = last;
         this.written = last.number();
         this.newest = append(newest);
@@ -195,8 +198,10 @@ final class AuditFiles implements AutoCloseable {
 
     /** Refusals do not count against the limit, or whoever can be refused could push the other events out. */
     private void deleteOld() throws IOException {
-        Instant oldest = clock.instant().minus(Duration.ofDays(settings.days()));
+
         List<Path> files = newestFirst().stream().skip(1).toList();
+        Instant oldest =
+                age.of(Duration.ofDays(settings.days()), () -> files.stream().map(AuditFiles::modified));
         long all = FILE_BYTES; // the newest, which has just begun
         for (Path file : files) {
             all += Files.size(file);
@@ -204,12 +209,16 @@ final class AuditFiles implements AutoCloseable {
         long bytes = FILE_BYTES;
         for (Path file : files) {
             bytes += Files.size(file) - (all > settings.bytes() ? refusalBytes(file) : 0);
-            if (bytes > settings.bytes()
-                    || Files.getLastModifiedTime(file).toInstant().isBefore(oldest)) {
+            if (bytes > settings.bytes() || Files.getLastModifiedTime(file).toMillis() <= oldest.toEpochMilli()) {
                 Files.delete(file);
                 refusalBytes.remove(file);
             }
         }
+    }
+
+    /** 1970 for a file that is gone. */
+    static Instant modified(Path file) {
+        return Instant.ofEpochMilli(file.toFile().lastModified());
     }
 
     private long refusalBytes(Path file) throws IOException {

@@ -1,6 +1,7 @@
 package dev.trimtab.access.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Authorizer;
 import dev.trimtab.core.authz.Principal;
@@ -59,6 +60,7 @@ public final class AuditLog implements Audit, AutoCloseable {
     private final java.nio.file.Path folder;
     private final AuditSettings settings;
     private final AuditFiles files;
+    private final CopyBounds copies;
     private final RefusalBudget refusals;
     private final Authorizer authorizer;
     private final InstantSource clock;
@@ -110,6 +112,7 @@ public final class AuditLog implements Audit, AutoCloseable {
             throws IOException {
         this.folder = folder;
         this.settings = settings;
+        this.copies = new CopyBounds(folder, settings, new AgeLimit(clock));
         this.files = AuditFiles.open(folder, settings, clock);
         new LastTerm(folder).end();
         this.refusals = new RefusalBudget(settings.refusalBytesADay());
@@ -234,7 +237,7 @@ public final class AuditLog implements Audit, AutoCloseable {
     private void deleteOldCopies() {
         try {
             if (own.equals(OwnTerms.ALL)) {
-                new CopyBounds(folder, settings, clock).deleteOld();
+                copies.deleteOld();
             }
         } catch (IOException e) {
             throw new UncheckedIOException("old files of the audit log cannot be deleted", e);

@@ -1,21 +1,24 @@
 package dev.trimtab.access.audit;
 
 import com.google.common.collect.Iterables;
+import dev.trimtab.connections.AgeLimit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The retention of copied files: the newest are kept as long as the node's own, and take at most as much space as those with their refusals. */
-record CopyBounds(Path audit, AuditSettings settings, InstantSource clock) {
+record CopyBounds(Path audit, AuditSettings settings, AgeLimit age) {
     /** The files that are kept, of those that are here and those that are offered. */
     Set<Path> wanted(List<AuditOffer.Log> offered) throws IOException {
         Map<Path, AuditOffer.File> all = new HashMap<>();
@@ -30,11 +33,12 @@ record CopyBounds(Path audit, AuditSettings settings, InstantSource clock) {
                 Map.Entry.<Path, AuditOffer.File>comparingByValue(Comparator.comparingLong(AuditOffer.File::modified))
                         .thenComparing(Map.Entry.comparingByKey())
                         .reversed());
+        long oldest = oldest(all.values());
         Set<Path> wanted = new HashSet<>();
         long room = settings.bytes() + settings.bytes() / 2;
         for (var file : newestFirst) {
             room -= file.getValue().bytes();
-            if (room >= 0 && file.getValue().modified() >= oldest()) {
+            if (room >= 0 && file.getValue().modified() >= oldest) {
                 wanted.add(file.getKey());
             }
         }
@@ -50,13 +54,19 @@ record CopyBounds(Path audit, AuditSettings settings, InstantSource clock) {
                     Files.deleteIfExists(file);
                 }
             }
-            if (copy.files().isEmpty() && copy.reach().millis() < oldest()) {
+            if (copy.files().isEmpty() && copy.reach().millis() < oldest(List.of())) {
                 copy.delete();
             }
         }
     }
 
-    private long oldest() {
-        return clock.instant().minus(Duration.ofDays(settings.days())).toEpochMilli();
+    private long oldest(Collection<AuditOffer.File> copies) throws IOException {
+        List<Path> own = Files.isDirectory(audit) ? AuditFiles.newestFirst(audit) : List.of();
+        return age.of(
+                        Duration.ofDays(settings.days()),
+                        () -> Stream.concat(
+                                own.stream().map(AuditFiles::modified),
+                                copies.stream().map(file -> Instant.ofEpochMilli(file.modified()))))
+                .toEpochMilli();
     }
 }

@@ -124,6 +124,7 @@ public final class SessionList {
                 over.remove(row.session().id());
             }
         }
+        over.removeAll(use.expiredInDoubt(uses.values()));
         use.forget(over);
     }
 }

@@ -2,16 +2,21 @@ package dev.trimtab.access.identity;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.authz.Origin;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** When and from where each session was last used. A request notes that in memory, and the store gets it at most once a minute. Thread-safe. */
 final class SessionUse {
@@ -23,6 +28,7 @@ final class SessionUse {
     private final RecordStore store;
     private final Table<Use> saved;
     private final InstantSource clock;
+    private final AgeLimit age;
     private final Map<String, Use> unsaved = new ConcurrentHashMap<>();
 
     /** @param time in seconds since 1970 */
@@ -32,6 +38,7 @@ final class SessionUse {
         this.store = store;
         this.saved = new Table<>(store, PREFIX, Codec.json(new ObjectMapper(), Use.class));
         this.clock = clock;
+        this.age = new AgeLimit(clock);
     }
 
     void note(Session session, Origin origin) {
@@ -69,6 +76,21 @@ final class SessionUse {
                 some.forEach(use -> unsaved.remove(use.session().id(), use));
             }
         }
+    }
+
+    /** Ids of the tokens that may have expired only by a clock that is ahead. */
+    Set<String> expiredInDoubt(Collection<Use> uses) {
+        List<Use> tokens = uses.stream()
+                .filter(use -> use.session().kind() == Session.Kind.TOKEN)
+                .toList();
+        long limit = age.of(Duration.ZERO, () -> tokens.stream().map(use -> Instant.ofEpochSecond(use.time())))
+                .getEpochSecond();
+        long now = clock.millis() / 1000;
+        return tokens.stream()
+                .map(Use::session)
+                .filter(token -> limit < token.expires() && token.expires() <= now)
+                .map(Session::id)
+                .collect(Collectors.toSet());
     }
 
     void forget(Set<String> ids) {

@@ -2,12 +2,14 @@ package dev.trimtab.access.oidc;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +30,7 @@ final class SessionRecords {
 
     private final RecordStore store;
     private final Table<Saved> sessions;
-    private final InstantSource clock;
+    private final AgeLimit age;
 
     /**
      * The stored form of a session.
@@ -49,7 +51,7 @@ final class SessionRecords {
     SessionRecords(RecordStore store, InstantSource clock) {
         this.store = store;
         this.sessions = new Table<>(store, "provider-sessions/", Codec.json(new ObjectMapper(), Saved.class));
-        this.clock = clock;
+        this.age = new AgeLimit(clock);
     }
 
     static String key(String text) {
@@ -74,7 +76,11 @@ final class SessionRecords {
     /** Adds a session. Idle ones make room, or else the one that was renewed longest ago. */
     synchronized void add(String key, Saved session) {
         List<Table.Row<Saved>> all = sessions.rows();
-        long idle = clock.instant().minus(IDLE_MAX).getEpochSecond();
+        long idle = age.of(
+                        IDLE_MAX,
+                        () -> all.stream()
+                                .map(row -> Instant.ofEpochSecond(row.value().renewal())))
+                .getEpochSecond();
         List<RecordChange> removals = all.stream()
                 .sorted(Comparator.comparingLong(Table.Row::version))
                 .limit(all.size() >= COUNT_MAX ? 1 : REMOVED_AT_ONCE)

@@ -251,9 +251,18 @@ class AuditCopierTest {
         assertThat(copy.files()).map(AuditFiles::first).containsExactly(4L, 3L);
         assertThat(copy.file(4)).hasSameBinaryContentAs(AuditFiles.file(original, 4));
         Files.move(original, folder.resolve("lost"));
-        pass(Duration.ofDays(11));
+        Instant copied = pass(Duration.ZERO);
+        pass(Duration.ofDays(400));
         copier.copyFromAll();
-        assertThat(NodeLog.copies(folder.resolve("b"))).isEmpty();
+        copier("b", new AuditSettings(10, 2 << 20), "a").copyFromAll();
+        assertThat(copy.files()).as("the clock may be wrong").hasSize(2);
+
+        Files.setLastModifiedTime(copy.file(3), FileTime.from(copied.minus(Duration.ofDays(10))));
+        AuditCopier restarted = copier("b", new AuditSettings(10, 2 << 20), "a");
+        await().untilAsserted(() -> {
+            restarted.copyFromAll();
+            assertThat(copy.files()).map(AuditFiles::first).containsExactly(4L);
+        });
     }
 
     @Test

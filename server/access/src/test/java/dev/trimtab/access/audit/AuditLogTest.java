@@ -109,13 +109,31 @@ class AuditLogTest {
             assertThat(newest(audit, 10)).hasSize(2);
             assertThat(files()).hasSize(2);
 
-            now.updateAndGet(time -> time.plus(Duration.ofDays(2)).plusSeconds(60));
+            now.updateAndGet(time -> time.plus(Duration.ofHours(36)));
+            record(audit, "two days later");
+        }
+        now.updateAndGet(time -> time.plus(Duration.ofDays(1)));
+        try (AuditLog audit = open(2, 40 * MIB)) {
             record(audit, "three days later");
 
             assertThat(newest(audit, 10))
-                    .extracting(event -> event.at("/what/0").asText())
-                    .containsExactly("three days later");
-            assertThat(newest(audit, 1).getFirst().path("number").asInt()).isEqualTo(3);
+                    .extracting(event -> event.path("number").asInt())
+                    .startsWith(4, 3)
+                    .doesNotContain(1);
+        }
+    }
+
+    @Test
+    void clockThatJumpsAheadErasesNothingEvenAcrossRestarts() throws IOException {
+        for (int start = 1; start <= 3; start++) {
+            try (AuditLog audit = open(365, 40 * MIB)) {
+                record(audit, "before");
+                newest(audit, 1);
+                now.updateAndGet(time -> time.plus(Duration.ofDays(400)));
+                record(audit, "after");
+
+                assertThat(newest(audit, 10)).hasSize(2 * start);
+            }
         }
     }
 

@@ -120,6 +120,19 @@ class SessionListTest {
     }
 
     @Test
+    void lastUseOfATokenOutlivesAClockThatIsAhead() {
+        var use = new SessionUse(users.store, users.clock);
+        long now = users.clock.instant().getEpochSecond();
+        var used = new SessionUse.Use(
+                new Session("id", Session.Kind.TOKEN, "ci", "nightly", now, now + 86_400, ""), now, "");
+        assertThat(use.expiredInDoubt(List.of(used))).isEmpty();
+
+        users.clock.advance(Duration.ofDays(400));
+
+        assertThat(use.expiredInDoubt(List.of(used))).containsExactly("id");
+    }
+
+    @Test
     void earlierSigningKeyIsAcceptedForOneLifetimeOrNotAtAll() {
         SigningKey key = users.identities.signingKey();
         String hash = key.keyedHash().hashInt(1).toString();

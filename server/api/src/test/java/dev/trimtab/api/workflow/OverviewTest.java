@@ -62,8 +62,12 @@ final class OverviewTest {
                 instances.commit(instances.creation(ended(i)));
             }
 
-            new InstanceCounts(server.targets, new Definitions(server.targets, new Library()), instances)
-                    .look(NOON.plusSeconds(COUNT), () -> 0);
+            new InstanceCounts(
+                            server.targets,
+                            new Definitions(server.targets, new Library()),
+                            instances,
+                            () -> NOON.plusSeconds(COUNT))
+                    .look(() -> 0);
 
             assertThat(server.store.records("").stream()
                             .mapToLong(record -> record.value().length)
@@ -78,15 +82,24 @@ final class OverviewTest {
         try (var server = new Configured()) {
             var instances = new Instances(server.store);
             Instant start = NOON.minus(Duration.ofDays(90));
-            for (int days : new int[] {29, 31}) {
+            for (int days : new int[] {0, 29, 31}) {
                 Instant end = NOON.minus(Duration.ofDays(days));
                 instances.commit(instances.creation(instance("i" + days, State.Status.COMPLETED, start, end)));
             }
 
-            new InstanceCounts(server.targets, new Definitions(server.targets, new Library()), instances)
-                    .look(NOON, () -> 0);
+            new InstanceCounts(server.targets, new Definitions(server.targets, new Library()), instances, () -> NOON)
+                    .look(() -> 0);
 
-            assertThat(instances.all()).extracting(kept -> kept.instance().id()).containsExactly("i29");
+            assertThat(instances.all()).extracting(kept -> kept.instance().id()).containsExactlyInAnyOrder("i0", "i29");
+
+            new InstanceCounts(
+                            server.targets,
+                            new Definitions(server.targets, new Library()),
+                            instances,
+                            () -> NOON.plus(Duration.ofDays(400)))
+                    .look(() -> 0);
+
+            assertThat(instances.all()).as("the clock may be wrong").hasSize(2);
         }
     }
 

@@ -346,12 +346,14 @@ final class TriggersTest {
             schedule: {on: {one: {with: {type: dev.trimtab.change, path: /traffic-class}}}}
             do: [{a: {set: {n: 1}}}]
             """);
+        // What ends before the first release is old without any time passing.
+        server.ahead = Duration.between(Instant.now(), Instant.parse("2020-01-01T00:00:00Z"));
         try (Workflows workflows = server.engine(server.store)) {
             workflows.start();
             server.put(Configured.ACME, "/traffic-class[traffic-class-id=a]", "{\"qci\": 1}");
             awaitInstances(workflows, 1);
 
-            server.ahead = Duration.ofDays(31);
+            server.ahead = server.ahead.plusDays(31);
             awaitInstances(workflows, 0);
 
             assertThat(ChangeHandler.position(server.store).load()).hasValue(server.store.lastIndex());

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Check;
 import dev.trimtab.core.command.BlockedException;
@@ -88,6 +89,7 @@ final class RequestStore {
     private final Table<byte[]> differences;
     private final ChangeSets changeSets;
     private final InstantSource clock;
+    private final AgeLimit age;
     private final Targets targets;
     private final ChangeRequests.Reviewers reviewers;
 
@@ -108,6 +110,7 @@ final class RequestStore {
         this.differences = new Table<>(store, "approvals/changes/", Codec.BYTES);
         this.changeSets = changeSets;
         this.clock = kernel.clock();
+        this.age = new AgeLimit(clock);
         this.targets = kernel.targets();
         this.reviewers = reviewers;
     }
@@ -296,8 +299,9 @@ final class RequestStore {
             throw full(
                     author + " has " + OPEN_OF_ONE_AUTHOR_MAX + " open change requests; commit or withdraw one first");
         }
+        Instant limit = age.of(KEPT, () -> all.stream().map(one -> one.request().created()));
         for (Stored oldest : all.reversed()) {
-            boolean isOld = oldest.request().created().plus(KEPT).isBefore(clock.instant());
+            boolean isOld = oldest.request().created().isBefore(limit);
             if (!isOld && hasRoomFor(bytes, isProposal)) {
                 break;
             }

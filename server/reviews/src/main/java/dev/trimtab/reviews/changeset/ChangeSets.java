@@ -63,7 +63,7 @@ public final class ChangeSets {
     private final SubmittedSets submitted;
 
     public ChangeSets(ConfigStore store, TransactionService transactions, ReadService reads, InstantSource clock) {
-        this.drafts = new Drafts(store);
+        this.drafts = new Drafts(store, clock);
         this.transactions = transactions;
         this.reads = reads;
         this.reviews = new Reviews(transactions, reads);

@@ -1,6 +1,7 @@
 package dev.trimtab.reviews.changeset;
 
 import com.google.common.base.Suppliers;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.command.Operation;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
@@ -12,6 +13,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -30,8 +32,10 @@ final class Drafts {
 
     private final RecordStore store;
     private final Table<ChangeSet> sets;
+    private final AgeLimit age;
 
-    Drafts(RecordStore store) {
+    Drafts(RecordStore store, InstantSource clock) {
+        this.age = new AgeLimit(clock);
         this.store = store;
         this.sets = new Table<>(
                 store,
@@ -97,9 +101,11 @@ final class Drafts {
     }
 
     private static boolean isAlive(Row<ChangeSet> row, Instant now) {
-        return ChangeSetCodec.edited(row.record().value())
-                .plus(ChangeSet.LIFETIME)
-                .isAfter(now);
+        return edited(row).plus(ChangeSet.LIFETIME).isAfter(now);
+    }
+
+    private static Instant edited(Row<ChangeSet> row) {
+        return ChangeSetCodec.edited(row.record().value());
     }
 
     private static String id(String key) {
@@ -118,7 +124,8 @@ final class Drafts {
 
     /** Adds one, and removes those of everybody that are over. */
     void create(String owner, ChangeSet set, Instant now) {
-        sets.removeIf(row -> !isAlive(row, now));
+        Instant limit = age.of(ChangeSet.LIFETIME, () -> sets.rows().stream().map(Drafts::edited));
+        sets.removeIf(row -> !isAlive(row, now) && edited(row).isBefore(limit));
         if (!change(sets.creation(folder(owner) + set.id(), set))) {
             throw new IllegalStateException("there is a change set " + set.id() + " already");
         }

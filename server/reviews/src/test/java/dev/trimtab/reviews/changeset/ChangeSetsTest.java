@@ -421,7 +421,24 @@ final class ChangeSetsTest {
         assertThat(sets.all(ANN)).isEmpty();
         assertThatExceptionOfType(FailureException.class).isThrownBy(() -> sets.require(ANN, id));
         begin(BOB);
-        assertThat(server.store().records("")).as("what is over is removed").hasSize(1);
+        assertThat(server.store().records("")).as("the clock may be wrong").hasSize(2);
+
+        now = now.plusSeconds(1);
+        new Drafts(server.store(), () -> now).create("carl", sets.all(BOB).getFirst(), now);
+        assertThat(server.store().records(Drafts.prefix(ANN.subject())))
+                .as("the oldest goes after a start")
+                .isEmpty();
+    }
+
+    @Test
+    void changeSetIsBackWhenAClockThatWasAheadIsCorrected() {
+        begin(ANN);
+        now = now.plus(Duration.ofDays(400));
+        begin(BOB);
+        begin(BOB);
+        now = now.minus(Duration.ofDays(400));
+
+        assertThat(sets.all(ANN)).hasSize(1);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.trimtab.core.log.retention;
 
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.log.CommittedTransaction;
 import dev.trimtab.core.log.ConfigStore;
@@ -19,7 +20,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,31 +33,22 @@ public final class Retention {
     private static final Path SETTINGS = Path.parse("/system/retention");
 
     private static final int READ_MAX = 1000;
-    /** The maximum speed of the age limit, relative to the clock. */
-    private static final int CATCH_UP = 10;
-    /** A transaction that is older was committed while the clock was wrong. */
-    private static final Instant FIRST_RELEASE = Instant.parse("2026-01-01T00:00:00Z");
 
     private final ConfigStore store;
     private final Targets targets;
     private final CheckpointFolder checkpoints;
-    private final InstantSource clock;
+    private final AgeLimit age;
     private final List<LongSupplier> followers = new CopyOnWriteArrayList<>();
 
     /** All transactions before this one are too old. */
     private long old;
-
-    /** The present age limit; null before the first poll. */
-    private @Nullable Instant reached;
-
-    private long looked;
 
     /** @param checkpoints from which the next start begins */
     public Retention(ConfigStore store, Targets targets, CheckpointFolder checkpoints, InstantSource clock) {
         this.store = store;
         this.targets = targets;
         this.checkpoints = checkpoints;
-        this.clock = clock;
+        this.age = new AgeLimit(clock);
     }
 
     /**
@@ -96,33 +87,11 @@ public final class Retention {
      */
     private long wanted(long needed) {
         var system = new VisibleTarget(targets.require(TargetId.SYSTEM), Visibility.ALL);
-        Instant limit = limit(clock.instant().minus(Duration.ofDays(number(system, "days"))));
+        Instant limit = age.fromOldest(
+                Duration.ofDays(number(system, "days")),
+                () -> History.time(store.transaction(store.firstIndex()).orElseThrow()));
         long oldestByCount = store.indexes().plus(store.lastIndex(), 1 - number(system, "transactions"));
         return Math.max(firstAfter(limit, needed), oldestByCount);
-    }
-
-    /**
-     * The time up to which transactions are too old. It begins with the oldest transaction and moves only {@value #CATCH_UP} times as fast as
-     * time: a clock that is a year ahead would have all of the history deleted at once.
-     */
-    private Instant limit(Instant wanted) {
-        long now = System.nanoTime();
-        if (reached == null) {
-            reached = timeOfOldest();
-        } else if (wanted.isAfter(reached)) {
-            reached = min(wanted, reached.plusNanos(CATCH_UP * (now - looked)));
-        }
-        looked = now;
-        return min(wanted, reached);
-    }
-
-    private Instant timeOfOldest() {
-        Instant time = History.time(store.transaction(store.firstIndex()).orElseThrow());
-        return time.isBefore(FIRST_RELEASE) ? FIRST_RELEASE : time;
-    }
-
-    private static Instant min(Instant one, Instant other) {
-        return one.isBefore(other) ? one : other;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.trimtab.feature.alarms.list;
 
 import com.google.common.collect.Maps;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmType;
@@ -44,6 +45,7 @@ public final class AlarmList {
     private final AlarmTree tree;
     private final Supplier<List<Shelf>> shelves;
     private final InstantSource clock;
+    private final AgeLimit age;
     private final Map<AlarmId, Alarm> alarms = new HashMap<>();
     /** The last finding of each raised alarm that has effects. */
     private final Map<AlarmId, Finding> causes = new HashMap<>();
@@ -65,6 +67,7 @@ public final class AlarmList {
         this.tree = tree;
         this.shelves = shelves;
         this.clock = tree.clock();
+        this.age = new AgeLimit(clock);
         tree.begin(types);
         Set<String> known = types.stream().map(AlarmType::name).collect(Collectors.toSet());
         records.all()
@@ -133,9 +136,10 @@ public final class AlarmList {
                     .filter(alarm -> !alarm.isRaised())
                     .sorted(Comparator.comparing(Alarm::changed).reversed())
                     .toList();
+            Instant limit = age.of(CLEARED_KEPT, () -> cleared.stream().map(Alarm::changed));
             for (int i = 0; i < cleared.size(); i++) {
                 Alarm alarm = cleared.get(i);
-                boolean isOld = alarm.changed().plus(CLEARED_KEPT).isBefore(now) && !isShelvedByPerson(alarm, now);
+                boolean isOld = alarm.changed().isBefore(limit) && !isShelvedByPerson(alarm, now);
                 if (isOld
                         || i >= CLEARED_MAX
                         || tree.isGone(
