@@ -76,6 +76,18 @@ public record Account(
         return login instanceof Password && !disabled && groups.contains(ADMINISTRATOR);
     }
 
+    /** Whether it takes a way in or a group from what it was, and adds none. */
+    boolean restricts(Account before) {
+        boolean adds = (before.disabled && !disabled)
+                || !before.groups.containsAll(groups)
+                || !before.tokens().containsAll(tokens());
+        return !adds
+                && (disabled
+                        || generation != before.generation
+                        || !groups.equals(before.groups)
+                        || !login.equals(before.login));
+    }
+
     Account inNextGeneration() {
         return new Account(name, description, groups, disabled, login, generation + 1);
     }

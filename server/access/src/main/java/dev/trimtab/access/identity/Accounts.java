@@ -92,7 +92,9 @@ final class Accounts {
             Optional<Table.Row<Account>> read = byName.find(name);
             Optional<Account> next = change.apply(read.map(Table.Row::value));
             requireRoomAndAdministrator(name, next);
-            if (commit.test(List.of(nextTurn, byName.change(name, read, next)))) {
+            boolean locksOut = read.isPresent()
+                    && (next.isEmpty() || next.get().restricts(read.get().value()));
+            if (commit.test(List.of(nextTurn, byName.change(name, read, next).urgentIf(locksOut)))) {
                 return;
             }
         }

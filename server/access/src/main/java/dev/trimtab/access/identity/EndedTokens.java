@@ -39,7 +39,7 @@ final class EndedTokens {
     private final Clock clock;
 
     EndedTokens(RecordStore store, Clock clock) {
-        this.byUser = new Table<>(store, KEYS, Codec.text(EndedTokens::text, EndedTokens::read));
+        this.byUser = new Table<>(store.urgent(), KEYS, Codec.text(EndedTokens::text, EndedTokens::read));
         this.clock = clock;
     }
 

@@ -127,7 +127,7 @@ final class SigningKeys {
                     .asException();
         }
         if (!store.change(List.of(
-                present.change(Table.ONLY, Key.random()),
+                present.change(Table.ONLY, Key.random()).urgentIf(overlap.isZero()),
                 earlier.change(Table.ONLY, kept),
                 hashKey.change(Table.ONLY, overlap.isZero() ? Key.random().bytes() : hashKey())))) {
             throw new Failure.Unavailable("the signing key", Duration.ofSeconds(1)).asException();

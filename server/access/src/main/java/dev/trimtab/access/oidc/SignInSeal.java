@@ -45,7 +45,7 @@ final class SignInSeal {
 
     /** With the key that the store has, or a new one. */
     static SignInSeal of(RecordStore store, InstantSource clock) {
-        var key = new Table<>(store, KEY, Codec.BYTES);
+        var key = new Table<>(store.urgent(), KEY, Codec.BYTES);
         key.getOrCreate(Table.ONLY, SignInSeal::randomKey);
         return new SignInSeal(key, clock);
     }

@@ -192,6 +192,10 @@ public record Candidate(
     public Append append(byte[] payload, List<RecordChange> records) {
         Map<TargetId, Base> bases = new HashMap<>();
         parts.forEach((target, part) -> bases.put(target, part.base()));
-        return new Append(id, bases, reads, payload, records);
+        boolean isUrgent = isOfSystem()
+                && parts.size() == 1
+                && parts.values().stream()
+                        .allMatch(part -> UrgentEdits.areAll(part.change().edits()));
+        return new Append(id, bases, reads, payload, records, isUrgent);
     }
 }

@@ -252,7 +252,15 @@ final class LogWriter {
                         .map(one -> settle(List.of(one), commit(List.of(one), Runnable::run)))
                         .reduce(true, Boolean::logicalAnd);
             }
-            batch.forEach(one -> one.fail(e));
+            for (Built one : batch) {
+                if (batch.size() > 1
+                        && isUnavailable(e.getCause())
+                        && one.append().mayUseReserve()) {
+                    settle(List.of(one), commit(List.of(one), Runnable::run)); // the disk may have room for it alone
+                } else {
+                    one.fail(e);
+                }
+            }
             return false;
         } catch (RuntimeException e) { // the next look at the log tells it again
             batch.forEach(one -> one.fail(e));
@@ -264,6 +272,10 @@ final class LogWriter {
 
     private static boolean areCommitted(List<CommitOutcome> outcomes) {
         return outcomes.stream().allMatch(CommitOutcome.Committed.class::isInstance);
+    }
+
+    private static boolean isUnavailable(@Nullable Throwable refusal) {
+        return refusal instanceof FailureException e && e.failure() instanceof Failure.Unavailable;
     }
 
     /** Whether the appends are too large together, and perhaps not each. */

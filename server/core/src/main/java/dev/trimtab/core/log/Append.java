@@ -15,14 +15,25 @@ import java.util.UUID;
  * @param reads further targets that it depends on and does not change, each with the state that it saw
  * @param payload what it changes; opaque to the store and not to be modified by anybody
  * @param records changed with it, all or none of it; each key once
+ * @param isUrgent whether its transaction locks somebody out or makes room; not stored
  */
 @SuppressWarnings("ArrayRecordComponent") // bytes handed on, never compared
 public record Append(
-        UUID id, Map<TargetId, Base> bases, Map<TargetId, Base> reads, byte[] payload, List<RecordChange> records) {
+        UUID id,
+        Map<TargetId, Base> bases,
+        Map<TargetId, Base> reads,
+        byte[] payload,
+        List<RecordChange> records,
+        boolean isUrgent) {
     public Append {
         bases = Collections.unmodifiableMap(new TreeMap<>(bases));
         reads = Collections.unmodifiableMap(new TreeMap<>(reads));
         records = List.copyOf(records);
+    }
+
+    public Append(
+            UUID id, Map<TargetId, Base> bases, Map<TargetId, Base> reads, byte[] payload, List<RecordChange> records) {
+        this(id, bases, reads, payload, records, false);
     }
 
     /** One that changes no record. */
@@ -33,5 +44,13 @@ public record Append(
     /** One that changes records only. */
     public static Append ofRecords(List<RecordChange> records) {
         return new Append(Base.UNKNOWN, Map.of(), Map.of(), new byte[0], records);
+    }
+
+    /** Whether it is written although the disk is too full for other changes: it is urgent, or only removes records. */
+    public boolean mayUseReserve() {
+        return isUrgent
+                || records.stream().anyMatch(RecordChange::isUrgent)
+                || (bases.isEmpty()
+                        && records.stream().allMatch(change -> change.value().isEmpty()));
     }
 }

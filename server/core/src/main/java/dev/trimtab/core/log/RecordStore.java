@@ -17,4 +17,9 @@ public interface RecordStore {
      * @return false if one of them is not as its change wants it; then nothing is changed
      */
     boolean change(List<RecordChange> changes);
+
+    /** The same records, where each change is urgent; see {@link RecordChange}. */
+    default RecordStore urgent() {
+        return new UrgentRecords(this);
+    }
 }

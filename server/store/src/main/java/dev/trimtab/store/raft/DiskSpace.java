@@ -1,11 +1,13 @@
 package dev.trimtab.store.raft;
 
+import dev.trimtab.core.log.Append;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.engine.failure.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -25,6 +27,8 @@ final class DiskSpace {
 
     private final Path folder;
     private final long needed;
+    /** What the log itself needs. The room between the two is the reserve. */
+    private final long neededByLog;
     /** Number of the newest file that has its blocks. */
     private long reserved;
 
@@ -32,7 +36,8 @@ final class DiskSpace {
     DiskSpace(Path folder, RaftSettings.Bounds bounds) {
         this.folder = folder;
         // Atomix begins a file only if there is room for three; what is committed is written a second time, as history.
-        this.needed = 3L * bounds.segmentBytesMax() + bounds.transactionBytesMax();
+        this.neededByLog = 3L * bounds.segmentBytesMax();
+        this.needed = neededByLog + bounds.transactionBytesMax();
     }
 
     /**
@@ -88,6 +93,14 @@ final class DiskSpace {
     void requireRoom() {
         if (isShort()) {
             throw new Failure.Unavailable("disk space on the server", RETRY_AFTER).asException();
+        }
+    }
+
+    /** The same, unless the batch may use the reserve and fits into it. */
+    void requireRoomFor(List<Append> batch) {
+        if (!batch.stream().allMatch(Append::mayUseReserve)
+                || folder.toFile().getUsableSpace() < neededByLog + StoreOperation.encodeBatch(batch).length) {
+            requireRoom();
         }
     }
 }

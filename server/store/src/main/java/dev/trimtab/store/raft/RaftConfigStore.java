@@ -121,7 +121,7 @@ public final class RaftConfigStore implements ConfigStore, BackupPart {
             state.checkRecords(batch);
             return state;
         });
-        space.requireRoom();
+        space.requireRoomFor(batch);
         return batches.commit(batch);
     }
 

@@ -1,0 +1,110 @@
+package dev.trimtab.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.trimtab.testing.SmallDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A server whose disk is too full for changes. */
+@Tag("integration")
+class DiskReserveTest {
+    private static final String SYSTEM = "/system/v1.0.x/system/system";
+    private static final String BINDING = SYSTEM + "/bindings/binding/";
+    private static final String USERS = "/api/v1/users/";
+    private static final String TOKENS = "/api/v1/service-accounts/ci/tokens";
+
+    @Test
+    void peopleAreLockedOutAndRetentionIsLowered(@TempDir Path folder) throws Exception {
+        var disk = new SmallDisk(folder, 210);
+        assumeTrue(disk.isPossible(), "this system gives nobody a disk of their own");
+        disk.run(Scenario.class);
+    }
+
+    private record Scenario(RunningServer server, Path disk) {
+        public static void main(String[] arguments) throws IOException {
+            Path disk = Path.of(arguments[0]);
+            try (var server = new RunningServer(disk, Map.of())) {
+                new Scenario(server, disk).run();
+            }
+        }
+
+        private void run() throws IOException {
+            passes("PUT", BINDING + "a", "{'role':'reader','all-targets':true,'user':['nobody','reader','ci']}");
+            passes("POST", "/api/v1/service-accounts", "{'name':'ci'}");
+            passes("POST", TOKENS, "{'name':'nightly'}");
+            assertThat(server.sendAs("nobody", "POST", "/api/v1/change-sets", "{}")
+                            .status())
+                    .isEqualTo(201);
+            leaveFree(100);
+
+            isRefused("PUT", BINDING + "b", "{'role':'reader','all-targets':true,'user':['nobody']}");
+            isRefused("PUT", BINDING + "a/user", "['admin']");
+            isRefused("PATCH", USERS + "nobody", "{'groups':['reader']}");
+            isRefused("POST", TOKENS, "{'name':'other'}");
+            endSession();
+            passes("DELETE", "/api/v1/sessions?user=reader", "");
+            passes("DELETE", TOKENS + "/nightly", "");
+            passes("PUT", USERS + "reader/password", "{}");
+            passes("PATCH", USERS + "reader", "{'disabled':true}");
+            isRefused("PATCH", USERS + "reader", "{'disabled':false}");
+            passes("PUT", BINDING + "a/user", "['nobody','reader']");
+            passes("DELETE", USERS + "nobody", "");
+            passes("DELETE", "/api/v1/service-accounts/ci", "");
+            passes("DELETE", BINDING + "a", "");
+            passes("PUT", SYSTEM + "/retention/transactions", "1000");
+            passes("PUT", SYSTEM + "/retention", "{'days':7,'transactions':100}");
+            passes("POST", "/api/v1/keys/signing/rotate?at-once=true", "");
+
+            server.restart(() -> {});
+            assertThat(server.sendAs("nobody", "GET", "/api/v1/me", "").status())
+                    .isEqualTo(401);
+            leaveFree(95);
+            isRefused("DELETE", USERS + "reader", "");
+        }
+
+        private void endSession() {
+            String login = "Bearer "
+                    + server.sendAs("reader", "POST", "/api/v1/login", "")
+                            .body()
+                            .path("token")
+                            .asText();
+            String id = server.sendWith(login, "GET", "/api/v1/sessions", "")
+                    .body()
+                    .at("/sessions/0/id")
+                    .asText();
+            passes("DELETE", "/api/v1/sessions/" + id, "");
+            assertThat(server.sendWith(login, "GET", "/api/v1/me", "").status()).isEqualTo(401);
+        }
+
+        private void passes(String method, String path, String body) {
+            RunningServer.Answer answer = server.send(method, path, body);
+            assertThat(answer.status())
+                    .as("%s %s: %s", method, path, answer.body())
+                    .isLessThan(300);
+        }
+
+        private void isRefused(String method, String path, String body) {
+            assertThat(server.send(method, path, body).body().toString())
+                    .as(path)
+                    .contains("disk space");
+        }
+
+        private void leaveFree(long mebibytes) throws IOException {
+            while (disk.toFile().getUsableSpace() > mebibytes << 20) {
+                Files.write(
+                        disk.resolve("filler"),
+                        new byte[1 << 18],
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
+            }
+        }
+    }
+}
