@@ -39,7 +39,7 @@ paths:
       x-right: administers
       tags: [backup]
       summary: Change all keys, and list the secrets that a thief knows
-      description: For administrators. It ends every session. It is refused until all nodes have the new key file.
+      description: For administrators. It ends every session. It is refused until all nodes have the new key file, and for a key that the stolen disk may have had.
       parameters:
         - {name: new-key, in: query, required: true, description: The id of the key file's key that was made after the theft., schema: {type: string, maxLength: 64}}
       responses: *rotated

@@ -78,6 +78,9 @@ final class ClusterCommands {
         var days = issue.option("--days DAYS", "how long the certificates are valid, 1 to 3650; default: 730", 730);
         var hasNewKey =
                 issue.flag("--new-key", "adds a new data key to the files, ahead of the keys in the current key file");
+        var keysOf = issue.repeatedOption(
+                "--keys-of FILE",
+                "with --new-key: also keeps the keys of this node file, to reunite nodes that use different keys");
         issue.executes(() -> {
             var first = Stream.of(
                     "cluster",
@@ -86,7 +89,8 @@ final class ClusterCommands {
                     trusted.get(),
                     folder.get(),
                     days.get().toString());
-            return settings.run(Stream.concat(first, nodes.get().stream()).toArray(String[]::new));
+            var rest = Stream.concat(nodes.get().stream(), keysOf.get().stream().map(file -> "--keys-of=" + file));
+            return settings.run(Stream.concat(first, rest).toArray(String[]::new));
         });
     }
 

@@ -7,6 +7,7 @@ import dev.trimtab.cli.grammar.Syntax;
 import dev.trimtab.cli.grammar.TopCommand;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 
 /** The commands of this package. */
 public final class LocalCommands {
@@ -82,7 +83,10 @@ public final class LocalCommands {
                 "Writes a key file that has a new key, followed by the keys of the current file. It overwrites nothing.\nRun it on the machine that has the server's settings and key file.");
         var settings = make.options(new SettingsOption());
         var file = make.argument("FILE", "the new file");
-        make.executes(() -> settings.run("new-key-file", file.get()));
+        var keysOf = make.repeatedOption(
+                "--keys-of FILE", "also keeps the keys of this key file, to reunite nodes that use different keys");
+        make.executes(() -> settings.run(Stream.concat(Stream.of("new-key-file", file.get()), keysOf.get().stream())
+                .toArray(String[]::new)));
         return make;
     }
 

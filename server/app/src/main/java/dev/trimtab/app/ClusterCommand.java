@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 
 /** {@code trimtab cluster}: sends one command to a node, with the cluster's certificate, and prints the answer. Or writes node files. */
 final class ClusterCommand {
+    private static final String KEYS_OF = "--keys-of=";
     private static final Duration RETRY = Duration.ofMillis(500);
 
     /** The node asks the others, for up to four of the longest election timeouts. */
@@ -40,7 +41,7 @@ final class ClusterCommand {
      * Gives the exit code.
      *
      * @param words the command, the node's address or an empty text, the seconds to wait for it, and the command's one argument. Or
-     *     {@code new-ca} and a file. Or {@code issue} or {@code issue-new-key}, the CA's file, a further trusted one or an empty text, the folder, the days and the nodes
+     *     {@code new-ca} and a file. Or {@code issue} or {@code issue-new-key}, the CA's file, a further trusted one or an empty text, the folder, the days, the nodes, and {@code --keys-of=FILE} for each further key file
      */
     static int run(List<String> words, Optional<Path> file, Consumer<String> warn) {
         Consumer<String> say = line -> System.out.println("trimtab: " + line);
@@ -71,12 +72,21 @@ final class ClusterCommand {
 
     private static NodeFiles nodeFiles(List<String> words) {
         return new NodeFiles(
-                words.stream().skip(5).map(NodeAddress::parse).toList(),
+                words.stream()
+                        .skip(5)
+                        .filter(word -> !word.startsWith(KEYS_OF))
+                        .map(NodeAddress::parse)
+                        .toList(),
                 Path.of(words.get(1)),
                 Optional.of(words.get(2)).filter(name -> !name.isEmpty()).map(Path::of),
                 Path.of(words.get(3)),
                 Integer.parseInt(words.get(4)),
-                words.getFirst().equals("issue-new-key"));
+                words.getFirst().equals("issue-new-key"),
+                words.stream()
+                        .skip(5)
+                        .filter(word -> word.startsWith(KEYS_OF))
+                        .map(word -> Path.of(word.substring(KEYS_OF.length())))
+                        .toList());
     }
 
     private int run(String name, String argument) throws IOException {

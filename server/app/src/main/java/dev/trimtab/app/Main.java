@@ -43,8 +43,9 @@ public final class Main {
             System.exit(ClusterCommand.run(words.subList(1, words.size()), file, warn));
         } else if (command.equals("restore") && words.size() == (words.indexOf("--hold") == 1 ? 3 : 2)) {
             System.exit(Restore.run(Path.of(words.getLast()), words.size() == 3, config));
-        } else if (command.equals("new-key-file") && words.size() == 2) {
-            newKeyFile(Path.of(words.getLast()), config);
+        } else if (command.equals("new-key-file") && words.size() >= 2) {
+            newKeyFile(
+                    Path.of(words.get(1)), words.stream().skip(2).map(Path::of).toList(), config);
         } else if (command.equals("reset-password")
                 && words.size() <= 2
                 && !words.getLast().startsWith("-")) {
@@ -54,11 +55,11 @@ public final class Main {
         }
     }
 
-    private static void newKeyFile(Path file, Supplier<ServerConfig> config) {
+    private static void newKeyFile(Path file, List<Path> others, Supplier<ServerConfig> config) {
         try {
             ServerConfig settings = config.get();
             settings.dataKey().requireOpens(settings.data());
-            settings.dataKey().writeSuccessor(file, Main::say);
+            settings.dataKey().writeSuccessor(file, others, Main::say);
         } catch (StartException e) {
             end(FAILED, String.valueOf(e.getMessage()));
         }

@@ -19,6 +19,10 @@ final class Restore {
             System.out.println(
                     "trimtab: restored into " + config.data().toAbsolutePath()
                             + "; users have the passwords of the backup. The first start ends all sessions, and lists the tokens that are valid again, even if they were revoked after the backup");
+            System.out.println(
+                    "trimtab: the first start takes a new data key. Change the key file "
+                            + config.dataKey().path()
+                            + " with 'trimtab keys new-file': the backup does not know whether it was stolen or replaced since");
             if (holds) {
                 System.out.println(
                         "trimtab: a backend that differs will get nothing, and timers, workflows and Git will be paused");

@@ -34,6 +34,7 @@ import dev.trimtab.store.backup.BackupSchedule;
 import dev.trimtab.store.backup.Backups;
 import dev.trimtab.store.backup.ScheduledBackups;
 import dev.trimtab.store.keys.DataKeys;
+import dev.trimtab.store.keys.ExposedKeys;
 import dev.trimtab.store.keys.NodeKeys;
 import dev.trimtab.store.raft.RaftConfigStore;
 import java.io.IOException;
@@ -217,6 +218,7 @@ final class Services implements AutoCloseable {
                                         + String.join(", ", tokens) + ". 'trimtab sessions --all' lists them")));
         Path hold = config.data().resolve(BackupFile.HOLD);
         var restore = new RestoreHold(platform.kernel(), platform.workflows(), southbound);
+        noteKeysOfRestore(restore.isDue());
         if (Files.exists(hold) || restore.isDue()) {
             restore.begin(Files.exists(hold));
             Files.deleteIfExists(hold);
@@ -244,6 +246,18 @@ final class Services implements AutoCloseable {
                 .ifPresent(schedule ->
                         supervise(new ScheduledBackups(schedule, platform.base().backups(), targets, clock)));
         parts.keep(features.start());
+    }
+
+    /** A recovered cluster has no file with their ids. */
+    private void noteKeysOfRestore(boolean isRestored) throws IOException {
+        Path file = config.data().resolve(BackupFile.KEY_IDS);
+        if (Files.exists(file) || isRestored) {
+            List<String> ids = Files.exists(file)
+                    ? Files.readAllLines(file)
+                    : standby.store().keyring().keyFile().ids();
+            new ExposedKeys(standby.store()).add(ids, ExposedKeys.Event.RESTORE);
+            Files.deleteIfExists(file);
+        }
     }
 
     private void supervise(Controller controller) {

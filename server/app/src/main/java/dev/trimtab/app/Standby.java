@@ -73,7 +73,8 @@ final class Standby implements AutoCloseable {
                 store.reencryption(),
                 checkpoints,
                 config.dataKey().watch(),
-                () -> EncryptedCacheFile.rewriteAll(config.adapters().cache(), store.keyring()));
+                () -> EncryptedCacheFile.rewriteAll(config.adapters().cache(), store.keyring()),
+                config.cluster().isEmpty());
         try {
             Models models = loading.models();
             Authorizer authorizer = loading.authorizer();

@@ -5,8 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.trimtab.app.start.DataKeyFile;
+import dev.trimtab.cluster.NodeCommand;
+import dev.trimtab.core.log.encryption.Keyring;
+import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.store.node.ClusterSettings;
 import dev.trimtab.testing.OldCiphertext;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -58,7 +62,9 @@ class ClusterKeysTest {
 
             new DataKeyFile(folder.resolve("data.key")).writeSuccessor(folder.resolve("next.key"), _ -> {});
             Files.move(folder.resolve("next.key"), folder.resolve("data.key"), StandardCopyOption.REPLACE_EXISTING);
-            awaitKeys(cluster, status -> !status.path("nodes").toString().contains(firstFile));
+            JsonNode unswitched = awaitKeys(
+                    cluster, status -> status.path("warnings").toString().contains("may lack"));
+            assertThat(unswitched.findValuesAsText("key-file")).containsOnly(firstFile);
             assertThat(cluster.rest(1, "POST", KEYS + "/data/rotate", "").body().toString())
                     .contains("may lack the new key file");
 
@@ -77,6 +83,69 @@ class ClusterKeysTest {
             assertThat(cluster.history(4)).contains("before", "during");
             assertThat(cluster.rest(4, "GET", KEYS, "").body().path("older-data-keys"))
                     .isEmpty();
+        }
+    }
+
+    private Path keyFile(int node) {
+        return folder.resolve(node + ".key");
+    }
+
+    private void start(TestCluster cluster, int node) {
+        cluster.start(node, Map.of("data-key", keyFile(node).toString()), ClusterSettings.VERSION);
+    }
+
+    /** Returns the id of the new key. */
+    private String changeKeyFile(int node, Path... others) throws IOException {
+        new DataKeyFile(keyFile(node)).writeSuccessor(folder.resolve("next.key"), List.of(others), _ -> {});
+        Files.move(folder.resolve("next.key"), keyFile(node), StandardCopyOption.ATOMIC_MOVE);
+        return new DataKeyFile(keyFile(node)).read().id();
+    }
+
+    @Test
+    void differentNewKeysSplitNothingAndASplitClusterIsReunited() throws Exception {
+        try (var cluster = new TestCluster(folder)) {
+            for (int node = 1; node <= 2; node++) {
+                Files.copy(folder.resolve("data.key"), keyFile(node));
+                start(cluster, node);
+            }
+            cluster.init(1);
+            cluster.join(2, 1);
+            String first = new DataKeyFile(keyFile(1)).read().id();
+            String one = changeKeyFile(1);
+            String two = changeKeyFile(2);
+            JsonNode waiting = awaitKeys(
+                    cluster, status -> status.path("warnings").toString().matches(".*" + one + ".*" + two + ".*"));
+            assertThat(waiting.findValuesAsText("key-file")).containsOnly(first);
+            assertThat(cluster.rest(1, "POST", KEYS + "/after-theft?new-key=" + one, "")
+                            .body()
+                            .toString())
+                    .contains("different keys");
+
+            cluster.stop(2);
+            Path saved = cluster.folder(2).resolve("data/keyring");
+            Keyring.open(
+                            WrappedKeyring.decode(Files.readAllBytes(saved)),
+                            new DataKeyFile(keyFile(2)).read(),
+                            changed -> Files.write(saved, changed.encode()))
+                    .switchToOfferedKey(); // as release 0.5.0 does
+            start(cluster, 2);
+            awaitKeys(cluster, status -> status.path("warnings").toString().contains("--keys-of"));
+
+            String common = changeKeyFile(1, keyFile(2));
+            Files.copy(keyFile(1), keyFile(2), StandardCopyOption.REPLACE_EXISTING);
+            awaitKeys(cluster, status -> allHave(status, "key-file", common));
+
+            cluster.lead(1);
+            cluster.send(1, new NodeCommand.Remove("n2"));
+            assertThat(cluster.rest(1, "POST", KEYS + "/after-theft?new-key=" + common, "")
+                            .body()
+                            .toString())
+                    .contains("when a node was removed");
+            String last = changeKeyFile(1);
+            awaitKeys(cluster, status -> allHave(status, "key-file", last));
+            assertThat(cluster.rest(1, "POST", KEYS + "/after-theft?new-key=" + last, "")
+                            .status())
+                    .isEqualTo(200);
         }
     }
 

@@ -59,6 +59,18 @@ class KeyRotationTest {
                         status -> status.path("older-data-keys").isEmpty());
     }
 
+    private static void awaitAlarm(RunningServer server, String type, String severity) {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(server.get("/api/v1/alarms").path("alarms"))
+                        .anySatisfy(alarm -> assertThat(alarm.toString()).contains(type, severity)));
+    }
+
+    private static String afterTheft(RunningServer server, String key) {
+        return server.send("POST", KEYS + "/after-theft?new-key=" + key, "")
+                .body()
+                .toString();
+    }
+
     private Path restore(Path backup, Path keyFile, String name) throws IOException {
         Path place = Files.createDirectory(folder.resolve(name));
         new BackupFile(backup)
@@ -82,17 +94,22 @@ class KeyRotationTest {
             server.download("/api/v1/backup", folder.resolve("before.zip"));
         }
         Path place = restore(folder.resolve("before.zip"), first.resolve("data.key"), "restored");
+        var old = new OldCiphertext().add(place.resolve("data"));
+        assertThat(old.in(place)).contains("data/origin", "data/transactions/1.transactions");
         try (var server = RunningServer.on(place)) {
+            JsonNode restored = server.get(KEYS);
+            assertThat(id(restored, "data"))
+                    .isNotIn(new BackupFile(folder.resolve("before.zip")).keys().dataKeys());
+            assertThat(restored.path("warnings").toString()).contains("keys new-file");
             addTarget(server, "restored");
-            var old = new OldCiphertext().add(place.resolve("data"));
-            assertThat(old.in(place))
-                    .contains("data/origin", "data/transactions/1.transactions", "data/raft/trimtab-1.log");
+            old.add(place.resolve("data"));
+            assertThat(old.in(place)).anyMatch(file -> file.startsWith("data/raft/"));
 
             assertThat(server.sendAs("reader", "POST", KEYS + "/data/rotate", "")
                             .status())
                     .isEqualTo(403);
             assertThat(server.send("POST", KEYS + "/data/rotate", "").body().at("/status/older-data-keys"))
-                    .hasSize(1);
+                    .isNotEmpty();
             server.download("/api/v1/backup", folder.resolve("during.zip"));
             server.restart(() -> {});
             addTarget(server, "during");
@@ -113,7 +130,7 @@ class KeyRotationTest {
                     .isEqualTo("aether");
             assertThat(server.get(KEYS).path("older-data-keys"))
                     .as("it goes on with the change")
-                    .hasSize(1);
+                    .hasSizeGreaterThan(1);
         }
     }
 
@@ -262,6 +279,7 @@ class KeyRotationTest {
                                     server.get(KEYS).at("/nodes/0/problem").asText())
                             .contains("no longer has key"));
             assertThat(server.get("/api/v1/health").path("status").asText()).isEqualTo("degraded");
+            awaitAlarm(server, "key-file-broken", "critical");
         }
         byte[] keyring = Files.readAllBytes(place.resolve("data/keyring"));
         assertThatThrownBy(() -> RunningServer.on(place)).hasMessageContaining("is encrypted with another key");
@@ -294,7 +312,7 @@ class KeyRotationTest {
                     .isEqualTo(400);
             assertThat(server.get(KEYS).path("keys")).isEqualTo(before.path("keys"));
 
-            changeKeyFile(place);
+            Path stolen = changeKeyFile(place);
             server.restart(() -> {});
             assertThat(server.send("POST", KEYS + "/after-theft?new-key=" + id(before, "key-file"), "")
                             .body()
@@ -316,6 +334,25 @@ class KeyRotationTest {
                     .hasSameSizeAs(before.path("keys"))
                     .doesNotContainAnyElementsOf(before.findValuesAsText("id"));
             assertThat(before.path("keys").findValuesAsText("name")).contains("data", "key-file", "signing", "sealing");
+            String good = id(done.path("status"), "key-file");
+            assertThat(afterTheft(server, good)).contains("an earlier theft");
+
+            Path file = place.resolve("data.key");
+            Files.write(file, Files.readAllLines(file).reversed());
+            server.restart(() -> {});
+            awaitAlarm(server, "key-file-unused", "major");
+            assertThat(afterTheft(server, id(before, "key-file"))).contains("it was replaced");
+            server.download("/api/v1/backup", folder.resolve("next.zip"));
+            assertThatIOException()
+                    .isThrownBy(() -> restore(folder.resolve("next.zip"), stolen, "thief"))
+                    .withMessageContaining(good);
+        }
+        Path later = folder.resolve("later.key");
+        new DataKeyFile(place.resolve("data.key")).writeSuccessor(later, _ -> {});
+        try (var server = RunningServer.on(restore(folder.resolve("next.zip"), later, "restored"))) {
+            assertThat(afterTheft(server, new DataKeyFile(later).read().id()))
+                    .as("the lost disk may have had a newer key than the backup")
+                    .contains("when the data was restored");
         }
     }
 }

@@ -114,7 +114,7 @@ public final class TestCluster implements AutoCloseable {
                 "data-key",
                 folder.resolve("data.key").toString());
         NodeAddress address = address(node);
-        new NodeFiles(List.of(address), folder.resolve(ca), trusted.map(folder::resolve), to, days, false)
+        new NodeFiles(List.of(address), folder.resolve(ca), trusted.map(folder::resolve), to, days, false, List.of())
                 .write(ServerConfig.parse(settings), _ -> {});
         return to.resolve(address.host() + "_" + address.port() + ".pem");
     }

@@ -6,6 +6,9 @@ import dev.trimtab.access.identity.LostPassword;
 import dev.trimtab.cluster.CommandAudit.Attempt;
 import dev.trimtab.cluster.status.ClusterStatus;
 import dev.trimtab.cluster.status.Role;
+import dev.trimtab.core.log.encryption.Keyring;
+import dev.trimtab.engine.failure.FailureException;
+import dev.trimtab.store.keys.ExposedKeys;
 import dev.trimtab.store.node.NodeAddress;
 import dev.trimtab.store.raft.MemberStore;
 import dev.trimtab.store.raft.RaftMember;
@@ -60,7 +63,7 @@ final class LeaderCommands {
             leading.store().confirmLeadership();
             RaftMember member = node.member().orElseThrow();
             return switch (command) {
-                case NodeCommand.Admit admit -> admit(member, admit, attempt);
+                case NodeCommand.Admit admit -> admit(member, leading.store().keyring(), admit, attempt);
                 case NodeCommand.Add add -> add(member, add, attempt);
                 case NodeCommand.Remove remove -> remove(member, find(member, remove.member()), attempt);
                 case NodeCommand.TransferLeader(String to) ->
@@ -72,8 +75,9 @@ final class LeaderCommands {
         }
     }
 
-    private NodeCommand.Done admit(RaftMember member, NodeCommand.Admit asking, Attempt attempt) throws IOException {
-        if (!asking.key().equals(node.keyId())) {
+    private NodeCommand.Done admit(RaftMember member, Keyring keyring, NodeCommand.Admit asking, Attempt attempt)
+            throws IOException {
+        if (!asking.key().equals(node.keyId()) && !keyring.offeredKey().equals(Optional.of(asking.key()))) {
             throw new ClusterException("node " + asking.address()
                     + " has another data key than the cluster: give it the cluster's key file, as data-key");
         }
@@ -141,8 +145,19 @@ final class LeaderCommands {
         member.changePeers(
                 before, before.stream().filter(other -> !other.equals(removed)).toList());
         attempt.done("cluster remove " + removed.name());
+        services.leading().ifPresent(LeaderCommands::noteExposedKeys);
         return NodeCommand.Done.saying(
                 removed.name() + " is removed; the cluster has " + left + (left == 1 ? " member" : " members"));
+    }
+
+    /** The removed node may have been stolen. A full disk must not keep it in the cluster. */
+    private static void noteExposedKeys(MemberStore leading) {
+        try {
+            new ExposedKeys(leading.store())
+                    .add(leading.store().keyring().keyFile().ids(), ExposedKeys.Event.REMOVAL);
+        } catch (FailureException e) {
+            log.atWarn().setCause(e).log("the keys that the removed node had cannot be noted");
+        }
     }
 
     /** By its whole name, its name without the suffix, or its address. */

@@ -6,6 +6,7 @@ import dev.trimtab.api.rest.RestApi;
 import dev.trimtab.contract.keys.KeysApi;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.feed.SystemSection;
+import dev.trimtab.core.port.alarm.AlarmSource;
 import dev.trimtab.core.port.audit.Audit;
 import dev.trimtab.core.port.key.RotatingKey;
 import dev.trimtab.core.runtime.controller.Controller;
@@ -81,6 +82,11 @@ public final class KeysFeature implements Feature {
                 Periodic.onLeader("key-retirement", POLL, this::advance));
     }
 
+    @Override
+    public List<AlarmSource> alarms() {
+        return List.of(new KeyFileAlarms(data));
+    }
+
     private void followSchedule() {
         known = ages.update();
         Integer days = settings.in(kernel.targets()).signingRotationDays();
@@ -94,7 +100,7 @@ public final class KeysFeature implements Feature {
 
     private void advance() {
         try {
-            if (data.keyring().hasOlderKeys() || ++polls % IDLE_POLLS == 0) {
+            if (data.keyring().hasOlderKeys() || data.hasWaitingKey() || ++polls % IDLE_POLLS == 0) {
                 data.advance(data.members().values()).forEach(id -> ages.record("data key " + id + " is retired"));
             }
         } catch (IOException e) {

@@ -11,7 +11,6 @@ import dev.trimtab.contract.keys.RotationDto;
 import dev.trimtab.core.Kernel;
 import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.log.backup.BackupFile;
-import dev.trimtab.core.log.encryption.KeyWrapper;
 import dev.trimtab.core.log.encryption.Keyring;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.port.key.RotatingKey;
@@ -20,9 +19,13 @@ import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.store.backup.BackupFolder;
 import dev.trimtab.store.backup.Backups;
+import dev.trimtab.store.keys.ExposedKeys;
+import dev.trimtab.store.keys.NodeKeys;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -36,23 +39,24 @@ record KeysResource(
         }
         Keyring keyring = local.data().keyring();
         List<NodeKeysDto> nodes = new ArrayList<>();
-        local.data()
-                .members()
-                .forEach((name, told) -> nodes.add(told.map(node -> new NodeKeysDto(
-                                name,
-                                AuditEvent.word(node.stage()),
-                                node.keyFile(),
-                                node.dataKey(),
-                                (long) node.percent(),
-                                Strings.emptyToNull(node.problem())))
-                        .orElseGet(() -> new NodeKeysDto(
-                                name,
-                                "unknown",
-                                null,
-                                null,
-                                null,
-                                "it does not answer, is catching up, or is not upgraded"))));
+        Map<String, Optional<NodeKeys>> members = local.data().members();
+        members.forEach((name, told) -> nodes.add(told.map(node -> new NodeKeysDto(
+                        name,
+                        AuditEvent.word(node.stage()),
+                        node.keyFile(),
+                        node.dataKey(),
+                        (long) node.percent(),
+                        Strings.emptyToNull(node.problem())))
+                .orElseGet(() -> new NodeKeysDto(
+                        name, "unknown", null, null, null, "it does not answer, is catching up, or is not upgraded"))));
         List<String> warnings = new ArrayList<>();
+        local.data().whyNoSwitch(members).ifPresent(warnings::add);
+        if (new ExposedKeys(kernel.store())
+                .find(keyring.wrapper().id())
+                .equals(Optional.of(ExposedKeys.Event.RESTORE))) {
+            warnings.add(
+                    "the key file is from before the restore, and may have been stolen or replaced since: change it with 'trimtab keys new-file'");
+        }
         if (keyring.entries().stream()
                 .anyMatch(entry -> entry.key().id().equals(entry.madeUnder())
                         || keyring.wrapper().ids().contains(entry.key().id()))) {
@@ -113,7 +117,7 @@ record KeysResource(
                     .asException();
         }
         String said = name.equals(KeyAges.DATA)
-                ? rotateData()
+                ? rotateData(List.of())
                 : others.get().stream()
                         .filter(key -> key.name().equals(name))
                         .findFirst()
@@ -129,29 +133,31 @@ record KeysResource(
     /** The data key comes first: the others are stored under it. */
     RotationDto afterTheft(Call<?> call) {
         requireAdministrator(call);
-        KeyWrapper file = local.data().keyring().wrapper();
-        String wanted = call.query().text("new-key", "");
-        if (!wanted.equals(file.id()) || file.ids().size() == 1) { // a new file has the stolen key too
-            throw new Failure.FailedPrecondition(
-                            (file.ids().contains(wanted)
-                                            ? "that is no new key of the key file"
-                                            : "the server does not use that key")
-                                    + ", so nothing was changed. Make a new key file after the theft, put it in place on every node, and give the id that the command printed")
-                    .asException();
-        }
+        local.data().settleKeyFile();
+        Keyring keyring = local.data().keyring();
+        var stolen = new ExposedKeys(kernel.store());
+        new NewKeyCheck(keyring, stolen)
+                .objection(call.query().text("new-key", ""), kernel.clock().instant())
+                .ifPresent(why -> {
+                    throw new Failure.FailedPrecondition(
+                                    why
+                                            + ", so nothing was changed. Make a new key file now, put it in place on every node, and give the id that the command printed")
+                            .asException();
+                });
         List<String> exposed = new ExposedSecrets(
                         kernel.targets(), new ServerCredentials(local.credentials(), kernel.targets()))
                 .lines();
-        List<String> said = new ArrayList<>(List.of(rotateData()));
+        List<String> said = new ArrayList<>(List.of(rotateData(stolen.ids())));
         others.get().forEach(key -> said.add(key.rotate(true)));
+        stolen.add(keyring.keyFile().ids(), ExposedKeys.Event.THEFT);
         return new RotationDto(said, exposed, list(call));
     }
 
-    private String rotateData() {
+    private String rotateData(List<String> stolen) {
         if (backups.isBusy()) {
             throw new Failure.FailedPrecondition("a backup is being taken; try again when it has ended").asException();
         }
-        return "all new data is encrypted with data key " + local.data().rotate()
+        return "all new data is encrypted with data key " + local.data().rotate(stolen)
                 + "; the earlier data is rewritten in the background";
     }
 

@@ -6,12 +6,14 @@ import dev.trimtab.core.log.encryption.KeyWrapper;
 import dev.trimtab.core.log.encryption.WrappedKeyring;
 import dev.trimtab.core.runtime.StartException;
 import dev.trimtab.store.node.NodeFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,10 +58,15 @@ public record DataKeyFile(Path path) {
 
     /** {@code trimtab keys new-file}: writes a key file with a new key, and with this one's behind it. It overwrites nothing. */
     public void writeSuccessor(Path file, Consumer<String> say) {
+        writeSuccessor(file, List.of(), say);
+    }
+
+    /** The same, with the keys of other key files too. */
+    public void writeSuccessor(Path file, List<Path> others, Consumer<String> say) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new StartException(file + " exists already, and nothing was written: name another file");
         }
-        FileKeys next = withNewKey(read());
+        FileKeys next = withNewKey(others);
         if (content().filter(text -> !new NodeFile(text).dataKeys().isEmpty()).isPresent()) {
             throw new StartException(path + " is a node file: make new ones with 'trimtab cluster issue --new-key'");
         }
@@ -85,22 +92,36 @@ public record DataKeyFile(Path path) {
         }
     }
 
-    FileKeys withNewKey(FileKeys keys) {
-        if (keys.keys().size() == FileKeys.KEYS_MAX) {
-            throw new StartException("the key file " + path + " has " + FileKeys.KEYS_MAX
-                    + " keys: remove the last ones, which only old backups need");
+    /** A new key, then its own keys and those of other files. Its oldest key stays the last one. */
+    FileKeys withNewKey(List<Path> others) {
+        Map<String, DataKey> oldestFirst = new LinkedHashMap<>();
+        read().keys().reversed().forEach(key -> oldestFirst.put(key.id(), key));
+        for (Path other : others) {
+            new DataKeyFile(other)
+                    .find()
+                    .orElseThrow(() -> new StartException("there is no key file " + other))
+                    .keys()
+                    .reversed()
+                    .forEach(key -> oldestFirst.put(key.id(), key));
         }
-        return keys.withNewKey();
+        if (oldestFirst.size() >= FileKeys.KEYS_MAX) {
+            throw new StartException("the new key file would have more than " + FileKeys.KEYS_MAX
+                    + " keys: remove the last ones from " + path + ", which only old backups need");
+        }
+        return new FileKeys(List.copyOf(oldestFirst.values()).reversed()).withNewKey();
     }
 
-    /** Reads it again whenever its time has changed. */
+    private record Stamp(long time, long bytes, boolean isReadable) {}
+
+    /** Reads it again whenever its time, its size or the right to read it has changed. */
     public Supplier<KeyWrapper> watch() {
-        var last = new AtomicReference<Map.Entry<Long, KeyWrapper>>();
+        var last = new AtomicReference<Map.Entry<Stamp, KeyWrapper>>();
+        File file = path.toFile();
         return () -> {
-            long time = path.toFile().lastModified();
-            Map.Entry<Long, KeyWrapper> known = last.get();
-            if (known == null || known.getKey() != time) {
-                known = Map.entry(time, read());
+            var stamp = new Stamp(file.lastModified(), file.length(), file.canRead());
+            Map.Entry<Stamp, KeyWrapper> known = last.get();
+            if (known == null || !known.getKey().equals(stamp)) {
+                known = Map.entry(stamp, read());
                 last.set(known);
             }
             return known.getValue();

@@ -29,15 +29,25 @@ import java.util.stream.Stream;
  * @param folder for the node files
  * @param days how long the certificates are valid, 1 to 3,650
  * @param hasNewKey whether the files get a new key before those of the present key file
+ * @param keysOf further key files or node files, whose keys go behind the new one
  */
 public record NodeFiles(
-        List<NodeAddress> nodes, Path ca, Optional<Path> trusted, Path folder, int days, boolean hasNewKey) {
+        List<NodeAddress> nodes,
+        Path ca,
+        Optional<Path> trusted,
+        Path folder,
+        int days,
+        boolean hasNewKey,
+        List<Path> keysOf) {
     private static final int DAYS_MAX = 3650;
 
     public NodeFiles {
         nodes = nodes.stream().distinct().toList();
         if (nodes.isEmpty() || nodes.size() > ClusterOptions.JOIN_MAX) {
             throw new StartException("name 1 to " + ClusterOptions.JOIN_MAX + " nodes");
+        }
+        if (!hasNewKey && !keysOf.isEmpty()) {
+            throw new StartException("--keys-of needs --new-key");
         }
         if (days < 1 || days > DAYS_MAX) {
             throw new StartException("--days is " + days + "; it must be 1 to " + DAYS_MAX);
@@ -57,8 +67,10 @@ public record NodeFiles(
         FileKeys dataKey = dataKey(config, say);
         if (hasNewKey) {
             config.dataKey().requireOpens(config.data());
-            dataKey = config.dataKey().withNewKey(dataKey);
+            dataKey = config.dataKey().withNewKey(keysOf);
             say.accept("the files have the new key " + dataKey.id() + " too; keep a copy of one elsewhere");
+            say.accept(
+                    "each run makes another key, and the cluster switches when all members have the same: give every node a file of this run");
         }
         if (existing.isEmpty()) {
             createCa(ca, say);

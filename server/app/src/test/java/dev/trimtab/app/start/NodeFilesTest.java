@@ -43,7 +43,7 @@ class NodeFilesTest {
     }
 
     private Path issue(String into, String ca, int days, ServerConfig config) throws IOException {
-        new NodeFiles(nodes, folder.resolve(ca), Optional.empty(), folder.resolve(into), days, false)
+        new NodeFiles(nodes, folder.resolve(ca), Optional.empty(), folder.resolve(into), days, false, List.of())
                 .write(config, _ -> {});
         return folder.resolve(into).resolve("a.example.org.pem");
     }

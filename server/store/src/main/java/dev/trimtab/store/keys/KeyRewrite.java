@@ -33,8 +33,10 @@ public final class KeyRewrite implements Controller {
     private final CheckpointFolder checkpoints;
     private final Supplier<KeyWrapper> keyFile;
     private final OtherFiles others;
+    private final boolean isSingleNode;
     private volatile NodeKeys status;
-    private String keyFileProblem = "";
+    private volatile NodeKeys.KeyFile file;
+    private String wrapper;
 
     /** The last entry of the log at the time when all other files had the active key. Snapshots until then have links to the earlier files. */
     private long mark;
@@ -47,12 +49,19 @@ public final class KeyRewrite implements Controller {
 
     /** @param keyFile reads it; throws {@link StartException} if it cannot */
     public KeyRewrite(
-            Reencryption store, CheckpointFolder checkpoints, Supplier<KeyWrapper> keyFile, OtherFiles others) {
+            Reencryption store,
+            CheckpointFolder checkpoints,
+            Supplier<KeyWrapper> keyFile,
+            OtherFiles others,
+            boolean isSingleNode) {
         this.store = store;
         this.keyring = store.keyring();
         this.checkpoints = checkpoints;
         this.keyFile = keyFile;
         this.others = others;
+        this.isSingleNode = isSingleNode;
+        this.wrapper = keyring.wrapper().id();
+        this.file = describeKeyFile();
         this.status = at(
                 keyring.active(),
                 keyring.hasOlderKeys() ? Stage.HISTORY : Stage.DONE,
@@ -96,7 +105,10 @@ public final class KeyRewrite implements Controller {
     public NodeKeys status() {
         NodeKeys last = status;
         DataKey active = keyring.active();
-        return last.dataKey().equals(active.id()) ? last : at(active, Stage.HISTORY, 0);
+        return last.dataKey().equals(active.id())
+                ? new NodeKeys(
+                        keyring.wrapper().id(), last.dataKey(), last.stage(), last.percent(), last.problem(), file)
+                : at(active, Stage.HISTORY, 0);
     }
 
     /** Returns the time until the next one. */
@@ -113,25 +125,48 @@ public final class KeyRewrite implements Controller {
             log.atWarn().setCause(e).log("the files cannot be rewritten with the new key; it is tried again");
             NodeKeys last = status();
             status = new NodeKeys(
-                    last.keyFile(), last.dataKey(), last.stage(), last.percent(), String.valueOf(e.getMessage()));
+                    last.keyFile(), last.dataKey(), last.stage(), last.percent(), String.valueOf(e.getMessage()), file);
             return RETRY;
         }
     }
 
     private void followKeyFile() {
-        String before = keyring.wrapper().id();
-        String problem = "";
+        NodeKeys.KeyFile before = file;
+        file = readKeyFile();
+        if (!file.problem().isEmpty() && !file.equals(before)) {
+            log.atWarn().addKeyValue("reason", file.problem()).log("the key file cannot be used");
+        }
+        if (!wrapper.equals(keyring.wrapper().id())) {
+            wrapper = keyring.wrapper().id();
+            log.atInfo().addKeyValue("key-id", wrapper).log("the new key file is in use");
+        }
+    }
+
+    private NodeKeys.KeyFile readKeyFile() {
+        boolean opens = false;
         try {
-            keyring.use(keyFile.get());
+            KeyWrapper read = keyFile.get();
+            opens = read.ids().contains(keyring.wrapper().id());
+            keyring.use(read);
+            if (isSingleNode) {
+                keyring.switchToOfferedKey();
+            }
+            return describeKeyFile();
         } catch (IOException | StartException e) {
-            problem = String.valueOf(e.getMessage());
+            return new NodeKeys.KeyFile("", opens, String.valueOf(e.getMessage()));
         }
-        if (!problem.isEmpty() && !problem.equals(keyFileProblem)) {
-            log.atWarn().addKeyValue("reason", problem).log("the key file cannot be used");
-        } else if (!before.equals(keyring.wrapper().id())) {
-            log.atInfo().addKeyValue("key-id", keyring.wrapper().id()).log("the new key file is in use");
-        }
-        keyFileProblem = problem;
+    }
+
+    private NodeKeys.KeyFile describeKeyFile() {
+        return keyring.offeredKey()
+                .map(id -> new NodeKeys.KeyFile(id, true, ""))
+                .orElseGet(() -> new NodeKeys.KeyFile(
+                        "",
+                        true,
+                        "the key file begins with key " + keyring.keyFile().id()
+                                + ", which was replaced and only decrypts; key "
+                                + keyring.wrapper().id()
+                                + " stays in use. Put the newest key file back, or make a new one"));
     }
 
     private NodeKeys advance(DataKey active) throws IOException {
@@ -159,6 +194,6 @@ public final class KeyRewrite implements Controller {
     }
 
     private NodeKeys at(DataKey active, Stage stage, int percent) {
-        return new NodeKeys(keyring.wrapper().id(), active.id(), stage, percent, keyFileProblem);
+        return new NodeKeys(keyring.wrapper().id(), active.id(), stage, percent, file.problem(), file);
     }
 }

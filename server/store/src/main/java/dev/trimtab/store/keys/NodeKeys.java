@@ -1,5 +1,7 @@
 package dev.trimtab.store.keys;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The keys of one node, and how far it has got with a new data key. Nodes of two releases exchange it, so fields are only added.
  *
@@ -7,8 +9,29 @@ package dev.trimtab.store.keys;
  * @param dataKey id of the active one
  * @param percent of the history that has the active key
  * @param problem what keeps it from going on; empty if nothing does
+ * @param file null from release 0.5.0, which switches to a new key file by itself
  */
-public record NodeKeys(String keyFile, String dataKey, Stage stage, int percent, String problem) {
+public record NodeKeys(
+        String keyFile,
+        String dataKey,
+        Stage stage,
+        int percent,
+        String problem,
+        @Nullable KeyFile file) {
+    /**
+     * The key file as it is now.
+     *
+     * @param offered id of its first key; empty if there is a problem
+     * @param opens whether the node could start with it
+     * @param problem why it is not used; empty if it is good
+     */
+    public record KeyFile(String offered, boolean opens, String problem) {}
+
+    /** Id of the key that it is ready to wrap with; empty for none. */
+    public String offered() {
+        return file == null ? keyFile : file.offered();
+    }
+
     /** What it rewrites or waits for, in this order. */
     public enum Stage {
         HISTORY,

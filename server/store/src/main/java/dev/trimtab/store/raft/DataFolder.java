@@ -19,6 +19,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The folder of one node, held by one process at a time.
@@ -47,6 +48,9 @@ final class DataFolder implements AutoCloseable {
         this.folder = folder;
         this.lock = lock;
         this.keyring = openKeyring(key);
+        if (!Membership.isIn(this)) {
+            keyring.switchToOfferedKey();
+        }
         Files.createDirectories(raft());
         finishRestore();
     }
@@ -194,15 +198,28 @@ final class DataFolder implements AutoCloseable {
         DurableFiles.replace(folder.resolve(WrappedKeyring.FILE), changed.encode());
     }
 
-    /** At the first start, and not when the backup is unpacked, so that each copy of a restored folder gets numbers of its own. */
+    /** At the first start, and not when the backup is unpacked, so that each copy of a restored folder gets numbers and a data key of its own. */
     private void finishRestore() throws IOException {
         Path mark = folder.resolve(BackupFile.MARK);
         if (Files.exists(mark)) {
             if (isEmpty(raft()) && Files.notExists(cluster())) { // otherwise an earlier release has gone on from it
+                takeNewDataKey();
                 origin().jump();
             }
             Files.delete(mark);
             DurableFiles.force(folder);
+        }
+    }
+
+    /** The backup's data key may have been stolen or retired since. */
+    private void takeNewDataKey() throws IOException {
+        if (keyring.entries().size() < Keyring.KEYS_MAX) {
+            keyring.adopt(keyring.withNewKey(Instant.now(), List.of()));
+        } else {
+            LoggerFactory.getLogger(DataFolder.class)
+                    .atWarn()
+                    .log(
+                            "the backup's keyring has no room for a new data key: run 'trimtab keys rotate data' when the older keys are retired");
         }
     }
 

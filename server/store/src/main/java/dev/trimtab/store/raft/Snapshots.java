@@ -100,6 +100,11 @@ final class Snapshots implements StateMachineStorage {
         return Optional.of(all.lastKey());
     }
 
+    /** Where Ratis puts a snapshot until it is whole. */
+    Path received() {
+        return received;
+    }
+
     /** Ratis does not force what it receives, although it then deletes the log. */
     void forceReceived() throws IOException {
         DurableFiles.forceAll(received);
@@ -131,7 +136,8 @@ final class Snapshots implements StateMachineStorage {
             return WrappedKeyring.decode(Files.readAllBytes(file));
         }
         KeyWrapper wrapper = data.keyring().wrapper();
-        return Keyring.of(wrapper.formerDataKey(wrapper.ids().getLast()).orElseThrow(), Instant.now(), wrapper, _ -> {})
+        String oldest = data.keyring().keyFile().ids().getLast();
+        return Keyring.of(wrapper.formerDataKey(oldest).orElseThrow(), Instant.now(), wrapper, _ -> {})
                 .wrapped();
     }
 

@@ -44,6 +44,9 @@ public final class BackupFile {
     /** The file in a restored folder that asks its first leader to hold all backends. */
     public static final String HOLD = "HOLD";
 
+    /** The file in a restored folder that tells its first leader the ids in the key file of the restore, one on each line. */
+    public static final String KEY_IDS = "KEY-IDS";
+
     private static final String FORMAT = "trimtab-backup 2";
     /** Files of the data folder, and of folders in it; nothing else is unpacked. */
     private static final Pattern NAME = Pattern.compile("([a-z]+/)?[A-Za-z0-9][A-Za-z0-9.-]*");
@@ -83,6 +86,7 @@ public final class BackupFile {
                 for (ZipEntry entry : entries) {
                     unpack(zip, entry, unfinished.resolve(entry.getName()));
                 }
+                force(Files.write(unfinished.resolve(KEY_IDS), key.ids()));
                 if (holds) {
                     Files.createFile(unfinished.resolve(HOLD));
                 }
@@ -233,7 +237,7 @@ public final class BackupFile {
         force(folder);
     }
 
-    /** Returns when the names in a folder are on the disk. */
+    /** Returns when a file, or the names in a folder, are on the disk. */
     private static void force(Path folder) throws IOException {
         try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);

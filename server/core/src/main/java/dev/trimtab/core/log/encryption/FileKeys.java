@@ -38,6 +38,14 @@ public record FileKeys(List<DataKey> keys) implements KeyWrapper {
     }
 
     @Override
+    public FileKeys wrappingWith(String id) {
+        return new FileKeys(Stream.concat(
+                        Stream.of(formerDataKey(id).orElseThrow()),
+                        keys.stream().filter(key -> !key.id().equals(id)))
+                .toList());
+    }
+
+    @Override
     public byte[] wrap(byte[] plain) {
         return keys.getFirst().encrypt(PURPOSE, plain);
     }

@@ -12,6 +12,9 @@ public interface KeyWrapper {
     /** Of all keys that it can unwrap with, the newest first. */
     List<String> ids();
 
+    /** The same keys, where another one of its {@link #ids} wraps. */
+    KeyWrapper wrappingWith(String id);
+
     byte[] wrap(byte[] plain);
 
     /** Opens what one of its {@link #ids} has wrapped. */

@@ -1,6 +1,5 @@
 package dev.trimtab.core.log.encryption;
 
-import com.google.common.collect.Comparators;
 import com.google.common.io.ByteArrayDataOutput;
 import com.google.common.io.ByteStreams;
 import java.io.ByteArrayInputStream;
@@ -10,7 +9,10 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -42,26 +44,32 @@ public final class Keyring {
         }
     }
 
-    /** @param since when the wrapper's key was first used */
-    private record State(long version, List<Entry> entries, KeyWrapper wrapper, Instant since) {
+    private record State(long version, List<Entry> entries, Wrapping wrapping) {
         State with(long newVersion, Stream<Entry> others) {
-            return new State(newVersion, others.toList(), wrapper, since);
+            return new State(newVersion, others.toList(), wrapping);
         }
 
+        State with(Wrapping other) {
+            return new State(version, entries, other);
+        }
+
+        /** The replaced keys are where release 0.5.0 writes zeros and reads nothing. */
         WrappedKeyring wrapped() {
             ByteArrayDataOutput out = ByteStreams.newDataOutput();
-            out.writeLong(since.getEpochSecond());
+            out.writeLong(wrapping.since().getEpochSecond());
             for (Entry entry : entries) {
                 out.write(entry.key().bytes());
                 out.writeLong(entry.created().getEpochSecond());
                 out.writeUTF(entry.madeUnder());
                 out.writeBoolean(entry.isRetired());
             }
+            out.writeShort(wrapping.replaced().size());
+            wrapping.replaced().forEach(id -> out.writeLong(HexFormat.fromHexDigitsToLong(id)));
             return new WrappedKeyring(
-                    wrapper.id(),
+                    wrapping.id(),
                     version,
                     entries.stream().map(entry -> entry.key().id()).toList(),
-                    wrapper.wrap(Arrays.copyOf(out.toByteArray(), PLAIN_BYTES)));
+                    wrapping.wrapper().wrap(Arrays.copyOf(out.toByteArray(), PLAIN_BYTES)));
         }
 
         static State of(WrappedKeyring wrapped, KeyWrapper wrapper) throws IOException {
@@ -80,7 +88,15 @@ public final class Keyring {
                 }
                 entries.add(new Entry(key, Instant.ofEpochSecond(in.readLong()), in.readUTF(), in.readBoolean()));
             }
-            return new State(wrapped.version(), List.copyOf(entries), wrapper, since);
+            List<String> replaced = new ArrayList<>();
+            for (int left = in.readUnsignedShort(); left > 0; left--) {
+                replaced.add(HexFormat.of().toHexDigits(in.readLong()));
+            }
+            var wrapping = new Wrapping(wrapper, wrapped.wrapper(), since, replaced);
+            return new State(
+                    wrapped.version(),
+                    List.copyOf(entries),
+                    wrapping.replacing(entries.stream().map(Entry::madeUnder)));
         }
     }
 
@@ -92,7 +108,11 @@ public final class Keyring {
     /** One with a single key. It is not saved yet. */
     public static Keyring of(DataKey key, Instant created, KeyWrapper wrapper, Saver saver) {
         return new Keyring(
-                new State(0, List.of(new Entry(key, created, wrapper.id(), false)), wrapper, created), saver);
+                new State(
+                        0,
+                        List.of(new Entry(key, created, wrapper.id(), false)),
+                        new Wrapping(wrapper, wrapper.id(), created, List.of()).in(wrapper)),
+                saver);
     }
 
     /** One with a random key, that is never saved. */
@@ -100,12 +120,10 @@ public final class Keyring {
         return of(DataKey.random(), Instant.now(), FileKeys.random(), _ -> {});
     }
 
-    /** Opens a saved one. If an earlier key of the wrapper has wrapped it, it is saved again. */
+    /** Opens a saved one. The same key goes on wrapping it. */
     public static Keyring open(WrappedKeyring saved, KeyWrapper wrapper, Saver saver) throws IOException {
         var keyring = new Keyring(State.of(saved, wrapper), saver);
-        if (!saved.wrapper().equals(wrapper.id())) {
-            keyring.wrapAnew(wrapper);
-        }
+        keyring.use(wrapper);
         return keyring;
     }
 
@@ -123,12 +141,28 @@ public final class Keyring {
         return entries().size() > 1;
     }
 
+    /** The keys of the key file, with the one that wraps first. */
     public KeyWrapper wrapper() {
-        return state.wrapper();
+        return state.wrapping().wrapper();
+    }
+
+    /** The same in the order of the file. */
+    public KeyWrapper keyFile() {
+        return state.wrapping().file();
     }
 
     public Instant wrapperSince() {
-        return state.since();
+        return state.wrapping().since();
+    }
+
+    /** Id of the key file's first key; empty if that is a replaced one. */
+    public Optional<String> offeredKey() {
+        return state.wrapping().offered();
+    }
+
+    /** Ids of the keys that have been in the key file and never wrap again. */
+    public List<String> replacedKeys() {
+        return state.wrapping().replaced();
     }
 
     public WrappedKeyring wrapped() {
@@ -156,10 +190,25 @@ public final class Keyring {
         return new EncryptedInput(this, purpose, from);
     }
 
-    /** The next version, with a new active key. It takes effect through {@link #adopt}. */
-    public WrappedKeyring withNewKey(Instant now) {
+    /** The next version, which the offered key wraps. It takes effect through {@link #adopt}. */
+    public WrappedKeyring withOfferedKey(Instant now) {
         State before = state;
-        var made = new Entry(DataKey.random(), now, before.wrapper().id(), false);
+        return new State(
+                        before.version() + 1,
+                        before.entries(),
+                        before.wrapping().switched(now))
+                .wrapped();
+    }
+
+    /**
+     * The next version, with a new active key. It takes effect through {@link #adopt}.
+     *
+     * @param stolen ids of further keys that must never wrap it
+     */
+    public WrappedKeyring withNewKey(Instant now, Collection<String> stolen) {
+        State present = state;
+        State before = present.with(present.wrapping().replacing(stolen.stream()));
+        var made = new Entry(DataKey.random(), now, before.wrapping().id(), false);
         return before.with(before.version() + 1, Stream.concat(Stream.of(made), before.entries().stream()))
                 .wrapped();
     }
@@ -183,16 +232,15 @@ public final class Keyring {
         if (state.version() > 0 && other.version() <= state.version()) {
             return;
         }
-        State read = State.of(other, state.wrapper());
+        State read = State.of(other, keyFile());
         Stream<Entry> own = state.entries().stream()
                 .filter(entry -> state.version() > 0
                         && !other.keys().contains(entry.key().id()));
-        boolean isSameWrapper = other.wrapper().equals(state.wrapper().id());
+        boolean isJoining = state.version() == 0 && !other.keys().contains(active().id());
         save(new State(
                 other.version(),
                 Stream.concat(read.entries().stream(), own.map(Entry::retired)).toList(),
-                state.wrapper(),
-                isSameWrapper ? Comparators.min(read.since(), state.since()) : state.since()));
+                isJoining ? read.wrapping() : state.wrapping().following(read.wrapping())));
     }
 
     /** Forgets the retired keys. The caller knows that everything on this node is encrypted with {@code active}. */
@@ -209,15 +257,20 @@ public final class Keyring {
                     "the key file no longer has key " + wrapper().id()
                             + ", and the node cannot start without it: put the earlier file back, and make the new one with 'trimtab keys new-file'");
         }
-        if (changed.id().equals(wrapper().id())) {
-            state = new State(state.version(), state.entries(), changed, state.since());
+        State next = state.with(state.wrapping().in(changed));
+        if (next.wrapping().replaced().equals(replacedKeys())) {
+            state = next;
         } else {
-            wrapAnew(changed);
+            save(next);
         }
     }
 
-    private void wrapAnew(KeyWrapper changed) throws IOException {
-        save(new State(state.version(), state.entries(), changed, Instant.now()));
+    /** Lets the offered key wrap. Not for a member of a cluster, which follows its leader. */
+    public synchronized void switchToOfferedKey() throws IOException {
+        Wrapping next = state.wrapping().switched(Instant.now());
+        if (!next.equals(state.wrapping())) {
+            save(state.with(next));
+        }
     }
 
     private void save(State next) throws IOException {

@@ -36,6 +36,7 @@ class BackupFileTest {
                 continue;
             }
             Files.delete(data.resolve(BackupFile.MARK));
+            Files.delete(data.resolve(BackupFile.KEY_IDS));
             assertThat(files(data)).as("byte %d", at).isEqualTo(FILES);
             harmless++;
         }
