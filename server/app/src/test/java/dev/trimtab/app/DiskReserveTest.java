@@ -59,6 +59,7 @@ class DiskReserveTest {
             passes("DELETE", USERS + "nobody", "");
             passes("DELETE", "/api/v1/service-accounts/ci", "");
             passes("DELETE", BINDING + "a", "");
+            isRefused("PUT", SYSTEM + "/passwords/weak", "'warn'");
             passes("PUT", SYSTEM + "/retention/transactions", "1000");
             passes("PUT", SYSTEM + "/retention", "{'days':7,'transactions':100}");
             passes("POST", "/api/v1/keys/signing/rotate?at-once=true", "");

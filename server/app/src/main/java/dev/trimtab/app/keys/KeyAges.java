@@ -47,7 +47,7 @@ final class KeyAges {
         this.audit = audit;
         this.keyring = keyring;
         this.others = others;
-        this.seen = new Table<>(kernel.store(), "keys/seen/", Codec.json(new ObjectMapper(), Seen.class));
+        this.seen = new Table<>(kernel.store().urgent(), "keys/seen/", Codec.json(new ObjectMapper(), Seen.class));
     }
 
     /** The keys that are in use now. */

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.trimtab.engine.tree.Edit;
+import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The edits of {@code system} that may use the disk's reserve: they take roles away, or change the retention. */
 final class UrgentEdits {
@@ -21,11 +23,32 @@ final class UrgentEdits {
 
     private static boolean isUrgent(Edit edit) {
         return switch (edit.path().elements().stream().map(PathElement::name).collect(Collectors.joining("/"))) {
+            case "system" -> sections(edit).allMatch(UrgentEdits::isUrgent);
             case "system/retention", "system/retention/days", "system/retention/transactions" -> true;
             case "system/bindings", "system/bindings/binding" -> edit instanceof Edit.Delete;
             case "system/bindings/binding/user", "system/bindings/binding/group" -> addsNobody(edit);
             default -> false;
         };
+    }
+
+    /** The first setting of a server comes with its container, and the last one goes with it. */
+    private static Stream<Edit> sections(Edit whole) {
+        return switch (whole) {
+            case Edit.Put(Path path, String json, var _) ->
+                parse(json)
+                        .propertyStream()
+                        .map(one -> new Edit.Put(
+                                child(path, one.getKey()), one.getValue().toString(), null));
+            case Edit.Delete(Path path, String before) ->
+                parse(before)
+                        .propertyStream()
+                        .map(one -> new Edit.Delete(
+                                child(path, one.getKey()), one.getValue().toString()));
+        };
+    }
+
+    private static Path child(Path parent, String member) {
+        return parent.child(member.substring(member.indexOf(':') + 1));
     }
 
     private static boolean addsNobody(Edit edit) {
@@ -35,8 +58,12 @@ final class UrgentEdits {
     }
 
     private static Set<JsonNode> names(String json) {
+        return parse(json).valueStream().collect(Collectors.toSet());
+    }
+
+    private static JsonNode parse(String json) {
         try {
-            return JSON.readTree(json).valueStream().collect(Collectors.toSet());
+            return JSON.readTree(json);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("the value of an edit is no JSON", e);
         }
