@@ -28,7 +28,7 @@ class DiskReserveTest {
         disk.run(Scenario.class);
     }
 
-    private record Scenario(RunningServer server, Path disk) {
+    record Scenario(RunningServer server, Path disk) {
         public static void main(String[] arguments) throws IOException {
             Path disk = Path.of(arguments[0]);
             try (var server = new RunningServer(disk, Map.of())) {
