@@ -2,12 +2,14 @@ package dev.trimtab.access.oidc;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.log.Codec;
 import dev.trimtab.core.log.RecordChange;
 import dev.trimtab.core.log.RecordStore;
 import dev.trimtab.core.log.Table;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +33,7 @@ final class SessionRecords {
 
     private final RecordStore store;
     private final Table<Saved> sessions;
-    private final InstantSource clock;
+    private final AgeLimit age;
 
     /**
      * The stored form of a session.
@@ -52,7 +54,7 @@ final class SessionRecords {
     SessionRecords(RecordStore store, InstantSource clock) {
         this.store = store;
         this.sessions = new Table<>(store, "provider-sessions/", Codec.json(new ObjectMapper(), Saved.class));
-        this.clock = clock;
+        this.age = new AgeLimit(clock);
     }
 
     static String key(String text) {
@@ -77,7 +79,11 @@ final class SessionRecords {
     /** Adds a session. Idle ones make room, or else those that were renewed longest ago. */
     synchronized void add(String key, Saved session) {
         List<Table.Row<Saved>> all = sessions.rows();
-        long idle = clock.instant().minus(IDLE_MAX).getEpochSecond();
+        long idle = age.of(
+                        IDLE_MAX,
+                        () -> all.stream()
+                                .map(row -> Instant.ofEpochSecond(row.value().renewal())))
+                .getEpochSecond();
         boolean isFull =
                 all.stream().mapToLong(row -> row.record().value().length).sum() >= BYTES_MAX;
         List<RecordChange> removals = all.stream()
