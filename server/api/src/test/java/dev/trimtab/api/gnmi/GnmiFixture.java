@@ -146,7 +146,10 @@ final class GnmiFixture implements AutoCloseable {
     private static PolicyDecision decide(Principal principal, Action action, TargetId target) {
         return switch (principal.subject()) {
             case "admin" -> PolicyDecision.EVERYTHING;
-            case "reader" -> (action == Action.WRITE || action == Action.PROPOSE) ? PolicyDecision.NOTHING : PolicyDecision.EVERYTHING;
+            case "reader" ->
+                (action == Action.WRITE || action == Action.PROPOSE)
+                        ? PolicyDecision.NOTHING
+                        : PolicyDecision.EVERYTHING;
             case "partial" ->
                 new PolicyDecision(List.of(
                         new PathRule(PathRule.Effect.ALLOW, Path.ROOT),

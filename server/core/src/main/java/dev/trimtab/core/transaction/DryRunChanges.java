@@ -96,7 +96,7 @@ record DryRunChanges(VisibleChanges visible, Targets targets, Authorizer authori
                         : new TargetChange(seen.model(), seen.revision(), edits, seen.migrated()).with(seen.lineage()));
     }
 
-    private static Stream<Path> hiddenEntries(LoadedModel model, Operation operation, Visibility visibility) {
+    static Stream<Path> hiddenEntries(LoadedModel model, Operation operation, Visibility visibility) {
         if (!model.root().hasSecretLists()) {
             return Stream.empty();
         }

@@ -109,13 +109,33 @@ record RightsCheck(Targets targets, Authorizer authorizer, int operationsMax) {
         for (Operation operation : command.operations()) {
             PolicyDecision decision = decisions.computeIfAbsent(
                     operation.target(), target -> authorizer.effective(principal, action, target));
-            if (allows(decision, operation)) {
-                allowed.add(operation);
-            } else {
+            if (!allows(decision, operation)) {
                 mistakes.add(operation, refusal(principal, operation));
+            } else if (action == Action.PROPOSE && guessesSecretKey(principal, operation)) {
+                mistakes.add(
+                        operation,
+                        new Failure.Denied(principal.subject()
+                                + " needs the right reveal to propose a change of an entry whose key is a secret"));
+            } else {
+                allowed.add(operation);
             }
         }
         return allowed;
+    }
+
+    /** Validation can tell whether such an entry exists. A writer gains nothing by that, since they can add one. */
+    private boolean guessesSecretKey(Principal principal, Operation operation) {
+        TargetId target = operation.target();
+        return targets.findLoaded(target)
+                .map(view -> view.model())
+                .filter(model -> model.root().hasSecretLists())
+                .filter(_ -> !allows(authorizer.decide(principal, Action.WRITE, target), operation))
+                .flatMap(model -> DryRunChanges.hiddenEntries(
+                                model,
+                                operation,
+                                authorizer.visibility(PolicyDecision.EVERYTHING, principal, target, model.root()))
+                        .findAny())
+                .isPresent();
     }
 
     /** A condition writes nothing, and is for whoever may write something there. */

@@ -87,7 +87,8 @@ final class ChangeSetsTest {
         if (!principal.equals(BOB)) {
             return PolicyDecision.EVERYTHING;
         }
-        if (!target.equals(HOUSE) || !((action == Action.WRITE || action == Action.PROPOSE) ? bobMayWrite : bobMayRead)) {
+        if (!target.equals(HOUSE)
+                || !((action == Action.WRITE || action == Action.PROPOSE) ? bobMayWrite : bobMayRead)) {
             return PolicyDecision.NOTHING;
         }
         return new PolicyDecision(List.of(
