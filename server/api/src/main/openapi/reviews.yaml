@@ -372,7 +372,7 @@ paths:
       operationId: approveChangeRequest
       x-right: administers
       tags: [change-requests]
-      summary: Approve somebody else's request; a proposal is committed instead
+      summary: Approve somebody else's request; a loop's proposal is committed instead
       requestBody:
         content:
           application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}
@@ -387,7 +387,7 @@ paths:
       operationId: rejectChangeRequest
       x-right: administers
       tags: [change-requests]
-      summary: Reject somebody else's request; a rejected proposal is deleted
+      summary: Reject somebody else's request; a loop's proposal is then deleted
       requestBody:
         content:
           application/json: {schema: {$ref: '#/components/schemas/ApprovalComment'}}

@@ -77,10 +77,10 @@ final class GetCall {
         });
         GetResponse.Builder answer =
                 answer(path -> Objects.requireNonNull(readings.get(paths.target(path))), asked, absolute);
-        if (RevisionMetadata.given().areWanted(request.getExtensionList())) {
+        if (CallMetadata.given().areWanted(request.getExtensionList())) {
             readings.values()
                     .forEach(reading -> answer.addExtension(
-                            RevisionMetadata.extension(reading.target().view().snapshot())));
+                            CallMetadata.extension(reading.target().view().snapshot())));
         }
         return answer.build();
     }

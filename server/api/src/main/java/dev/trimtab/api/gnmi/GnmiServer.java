@@ -73,7 +73,7 @@ public final class GnmiServer implements AutoCloseable {
                         GrpcServers.service(one),
                         memory,
                         new CallMemory(services.memory()),
-                        new RevisionMetadata(),
+                        new CallMetadata(),
                         new WarningTrailers(),
                         new AuthInterceptor(authenticator),
                         new CallObserver(services.instruments())))

@@ -86,12 +86,12 @@ final class SetCall {
         if (confirmation != null && operations.list().isEmpty()) {
             throw Extensions.malformed("a commit that is to be confirmed needs an operation");
         }
-        Map<TargetId, Revision> expected = RevisionMetadata.given()
+        Map<TargetId, Revision> expected = CallMetadata.given()
                 .expected(wanted)
                 .map(revision -> Map.of(operations.onlyTarget("an expected revision"), revision))
                 .orElse(Map.of());
         var command = new Command(
-                        wanted.getPropose() ? principal.as(Source.PROPOSAL) : principal,
+                        CallMetadata.given().proposes(wanted) ? principal.as(Source.PROPOSAL) : principal,
                         operations.list(),
                         wanted.getComment(),
                         wanted.getIdempotencyKey(),
@@ -112,9 +112,9 @@ final class SetCall {
             Principal principal, SetOperations operations, SetOptions wanted, Commit commit) {
         if (!operations.list().isEmpty()
                 || wanted.getDryRun()
-                || wanted.getPropose()
+                || CallMetadata.given().proposes(wanted)
                 || wanted.getUndoIfRefused()
-                || RevisionMetadata.given().expected(wanted).isPresent()) {
+                || CallMetadata.given().expected(wanted).isPresent()) {
             throw Extensions.malformed("a commit cannot be amended: a Set that confirms, cancels or extends one has no"
                     + " operations, no dry run, no proposal, no undo and no expected revision");
         }

@@ -32,7 +32,7 @@ final class SubscribeCall implements StreamObserver<SubscribeRequest> {
     private final Outbox outbox;
     private final String user = Caller.principal().subject();
     private final OpenRequest memory = CallMemory.request();
-    private final RevisionMetadata.Given given = RevisionMetadata.given();
+    private final CallMetadata.Given given = CallMetadata.given();
     private final BlockingQueue<Inbound> inbound = new LinkedBlockingQueue<>();
     private @Nullable SubscriptionPlan plan;
     private @Nullable Thread thread;

@@ -64,7 +64,7 @@ record SubscriptionPlan(
      * @throws dev.trimtab.engine.failure.FailureException with {@code Malformed} or {@code Unsupported}
      * @throws dev.trimtab.codec.CodecException for a malformed path
      */
-    static SubscriptionPlan decode(SubscribeRequest request, Requests requests, RevisionMetadata.Given given) {
+    static SubscriptionPlan decode(SubscribeRequest request, Requests requests, CallMetadata.Given given) {
         if (!request.hasSubscribe()) {
             throw Extensions.malformed("the first message of a stream is not a subscription list");
         }

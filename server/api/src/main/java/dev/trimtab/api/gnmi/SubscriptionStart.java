@@ -22,7 +22,7 @@ sealed interface SubscriptionStart {
     /** The configuration at {@code start}, and each change before {@code end}. */
     record Range(Instant start, Instant end) implements SubscriptionStart {}
 
-    static SubscriptionStart decode(List<Extension> extensions, RevisionMetadata.Given given, Mode mode) {
+    static SubscriptionStart decode(List<Extension> extensions, CallMetadata.Given given, Mode mode) {
         Optional<Revision> resume = given.resumeAfter(extensions);
         Optional<History> history =
                 Extensions.one(extensions, Extension.ExtCase.HISTORY).map(Extension::getHistory);

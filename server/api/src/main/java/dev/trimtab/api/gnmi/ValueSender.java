@@ -76,7 +76,7 @@ final class ValueSender {
     }
 
     private List<Extension> revision(TargetView view) {
-        return plan.withRevisions() ? List.of(RevisionMetadata.extension(view.snapshot())) : List.of();
+        return plan.withRevisions() ? List.of(CallMetadata.extension(view.snapshot())) : List.of();
     }
 
     /** The present values of one subscription, which is due. */

@@ -17,6 +17,11 @@ final class SharedCommentTest {
                   {'operation': 'update', 'target': 'acme', 'path': '/traffic-class[traffic-class-id=gold]/qci', 'value': 4},
                   {'operation': 'update', 'target': 'probe', 'path': '/door/config/open', 'value': false}]}
                 """);
+            rest.post("/api/v1/transactions?comment=merger,+where+one+has+the+value", """
+                {'operations': [
+                  {'operation': 'update', 'target': 'acme', 'path': '/traffic-class[traffic-class-id=gold]/arp', 'value': 4},
+                  {'operation': 'update', 'target': 'probe', 'path': '/door/config/open', 'value': false}]}
+                """);
             String reader = RestFixture.basic("reader");
 
             for (String url : List.of("/api/v1/transactions", "/api/v1/targets/acme/blame")) {
@@ -26,7 +31,7 @@ final class SharedCommentTest {
                         .doesNotContain("merger");
             }
             String search = "/api/v1/transactions?comment=merger";
-            assertThat(rest.get(search).json().get("transactions")).hasSize(1);
+            assertThat(rest.get(search).json().get("transactions")).hasSize(2);
             assertThat(rest.sendAs(reader, "GET", search, "").json().get("transactions"))
                     .isEmpty();
         }

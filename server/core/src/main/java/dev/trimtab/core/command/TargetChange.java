@@ -110,7 +110,7 @@ public record TargetChange(
     }
 
     /** Above an entry is its list as a whole, which an edit can write too. */
-    private static Stream<Path> atAndAbove(Path node) {
+    public static Stream<Path> atAndAbove(Path node) {
         return Stream.iterate(node, at -> !at.isRoot(), Path::parent)
                 .flatMap(at ->
                         Stream.of(at, at.parent().child(at.elements().getLast().name())));

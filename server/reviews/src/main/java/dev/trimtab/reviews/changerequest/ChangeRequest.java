@@ -201,6 +201,10 @@ public record ChangeRequest(
         return with(all, committed, proposal);
     }
 
+    ChangeRequest withoutDecisionOf(String name) {
+        return with(decisions.stream().filter(one -> !one.by().equals(name)).toList(), committed, proposal);
+    }
+
     ChangeRequest committedBy(Principal principal, Instant time) {
         return with(decisions, time, proposal == null ? null : new Proposal(proposal.undoes(), principal.subject()));
     }

@@ -104,6 +104,23 @@ public final class ChangeRequests {
                 .forEach(requests::remove);
     }
 
+    /** Removes the open requests of an account that is gone, and takes its approvals back. */
+    public void forget(String name) {
+        withdrawAll(request -> request.author().equals(name));
+        for (Stored one : requests.ofApproval()) {
+            String id = one.request().id();
+            Stored now = one;
+            while (now != null && now.status().isOpen() && !takeBack(now, name)) {
+                now = requests.find(id).orElse(null);
+            }
+        }
+    }
+
+    private boolean takeBack(Stored stored, String name) {
+        ChangeRequest next = stored.request().withoutDecisionOf(name);
+        return next.equals(stored.request()) || requests.replace(stored, next);
+    }
+
     /** The requests that a principal has made or may read all of, the newest first. */
     public List<View> all(Principal principal) {
         return requests.all().stream()
@@ -136,7 +153,13 @@ public final class ChangeRequests {
         if (request.callsAction()) {
             return requests.changes(request); // stored without secrets
         }
-        if (request.hasGuesses() && request.madeBy(principal)) {
+        Map<TargetId, TargetChange> all = requests.changes(request);
+        boolean isGuesser = request.hasGuesses() && request.madeBy(principal);
+        // A proposal's own edits look the same for any guess. The output of a service does not.
+        if (isGuesser
+                && (request.proposal() == null
+                        || all.values().stream()
+                                .anyMatch(change -> change.requested().isPresent()))) {
             Draft draft = request.draft();
             return draft != null
                             && request.author().equals(principal.subject())
@@ -146,8 +169,9 @@ public final class ChangeRequests {
         }
         var visible = new VisibleChanges(kernel.models(), kernel.authorizer());
         Map<TargetId, TargetChange> seen = new TreeMap<>();
-        visible.withoutHiddenOutput(requests.changes(request), principal)
+        visible.withoutHiddenOutput(all, principal)
                 .forEach((target, change) -> seen.put(target, visible.of(change, principal, target)));
+        seen.values().removeIf(change -> isGuesser && change.edits().isEmpty());
         return seen;
     }
 

@@ -24,11 +24,14 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -76,6 +79,9 @@ public record Difference(
     static Difference ofProposal(Write write, Authorizer authorizer) {
         Difference all = of(write, authorizer).sorted(write);
         Command command = write.command();
+        all.guesses
+                .keySet()
+                .forEach(target -> write.model(target).ifPresent(model -> all.addRightGuesses(write, target, model)));
         all.changes.replaceAll((target, change) -> change.with(command.lineageAt(target)));
         command.operations().stream()
                 .filter(one -> one instanceof Operation.Delete
@@ -88,13 +94,45 @@ public record Difference(
         return all;
     }
 
+    /** A secret that is written with its present value looks like any other. Otherwise each reader of the request could confirm a guess. */
+    private void addRightGuesses(Write write, TargetId target, LoadedModel model) {
+        TargetChange change = changes.getOrDefault(target, new TargetChange(model.id(), Revision.NONE, List.of()));
+        Set<Path> edited = change.edits().stream().map(Edit::path).collect(Collectors.toSet());
+        List<Edit> same = UnreadableWrites.secretsAsUnchanged(write.candidate().pending(), target, model).stream()
+                .filter(edit -> TargetChange.atAndAbove(edit.path()).noneMatch(edited::contains))
+                .toList();
+        UnaryOperator<List<Edit>> with =
+                edits -> Stream.concat(edits.stream(), same.stream()).toList();
+        if (!same.isEmpty()) {
+            changes.put(
+                    target,
+                    sorted(
+                            new TargetChange(
+                                    change.model(),
+                                    change.revision(),
+                                    with.apply(change.edits()),
+                                    change.migrated(),
+                                    change.requested().map(with)),
+                            model));
+        }
+    }
+
     /** Whether it has these values before and after, whoever writes them. */
     boolean hasSameValues(Map<TargetId, TargetChange> others) {
         return digestOf(changes).equals(digestOf(others));
     }
 
     private static String digestOf(Map<TargetId, TargetChange> changes) {
-        return new Difference(new TreeMap<>(changes), new TreeMap<>(), "").digest();
+        SortedMap<TargetId, TargetChange> real = new TreeMap<>();
+        changes.forEach((target, change) -> {
+            List<Edit> edits = change.edits().stream()
+                    .filter(edit -> !(edit instanceof Edit.Put put && put.json().equals(put.before())))
+                    .toList();
+            if (!edits.isEmpty() || change.migrated().isPresent()) {
+                real.put(target, new TargetChange(change.model(), change.revision(), edits, change.migrated()));
+            }
+        });
+        return new Difference(real, new TreeMap<>(), "").digest();
     }
 
     /** The noun for it in messages. */

@@ -6,8 +6,11 @@ import dev.trimtab.core.Kernel;
 import dev.trimtab.core.admission.AdmissionCheck;
 import dev.trimtab.core.admission.Verdict;
 import dev.trimtab.core.admission.Write;
+import dev.trimtab.core.authz.Action;
 import dev.trimtab.core.authz.Check;
+import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.authz.Principal;
+import dev.trimtab.core.authz.RulePattern;
 import dev.trimtab.core.authz.Source.Trait;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.Diversion;
@@ -86,8 +89,8 @@ public final class Proposals implements AdmissionCheck {
         if (requests.find(request.id())
                 .filter(one -> access.isWriterOfProposal(committer, one))
                 .isEmpty()) {
-            throw new Failure.Denied(
-                            committer.subject() + " may not commit request " + request.id() + "; that is for " + WRITER)
+            throw new Failure.Denied(committer.subject() + " may not commit request " + request.id()
+                            + ": that needs the right to make its change")
                     .asException();
         }
         Map<TargetId, TargetChange> changes = requests.changes(request);
@@ -135,17 +138,36 @@ public final class Proposals implements AdmissionCheck {
             throw ChangeRequests.precondition(
                     "a proposal cannot wait for a confirmation; whoever commits it can ask for that");
         }
+        write.parts().forEach((target, part) -> requireNoHiddenDelete(write.command(), target, part.change()));
         Difference difference = Difference.ofProposal(write, kernel.authorizer());
         return difference.targets().isEmpty() ? Verdict.ALLOW : new Verdict.Divert(new ToWriters(filing, difference));
+    }
+
+    /** A proposer often reads less than it may propose. What it reads and sends back then lacks values. */
+    private void requireNoHiddenDelete(Command command, TargetId target, TargetChange change) {
+        PolicyDecision reader = kernel.authorizer().decide(command.principal(), Action.READ, target);
+        List<Path> hidden = change.requestedEdits().stream()
+                .filter(edit -> edit instanceof Edit.Delete
+                        && reader.access(edit.path()) == PolicyDecision.Access.NONE
+                        && !reader.hidesKeyOf(edit.path()))
+                .map(Edit::path)
+                .toList();
+        for (Operation operation : command.operations()) {
+            if (operation instanceof Operation.Replace
+                    && operation.target().equals(target)
+                    && hidden.stream().anyMatch(new RulePattern(operation.path())::covers)) {
+                throw new Failure.Denied("replacing " + operation.path()
+                                + " would delete values that you may not read; update it instead")
+                        .asException();
+            }
+        }
     }
 
     private Verdict admit(Write write) {
         Stored stored = open(write);
         ChangeRequest request = stored.request();
         if (!Difference.of(write, kernel.authorizer()).sorted(write).hasSameValues(requests.changes(request))) {
-            throw ChangeRequests.precondition(
-                    "values of request " + request.id() + " have changed since it was proposed; reject it, and "
-                            + request.author() + " can propose the change again");
+            throw outdated(request, "its values have changed since it was proposed");
         }
         return new Verdict.Allow(requests.use(stored, approved(write, stored, Map.of()), write));
     }
@@ -168,10 +190,14 @@ public final class Proposals implements AdmissionCheck {
             return request;
         }
         if (!request.needs().entrySet().containsAll(rules.entrySet())) {
-            throw ChangeRequests.precondition("the approval rules have changed since request " + request.id()
-                    + " was proposed; " + request.author() + " has to propose the change again");
+            throw outdated(request, "the approval rules have changed");
         }
         throw waiting(request, "request " + request.id() + " still waits for " + missing(request));
+    }
+
+    public static FailureException outdated(ChangeRequest request, String why) {
+        return ChangeRequests.precondition("request " + request.id() + " is out of date, so " + request.author()
+                + " has to propose the change again: " + why);
     }
 
     private static String missing(ChangeRequest request) {

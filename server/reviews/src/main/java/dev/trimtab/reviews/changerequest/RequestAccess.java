@@ -56,11 +56,11 @@ record RequestAccess(Authorizer authorizer, RequestStore requests, ChangeRequest
                 !isEnded && isReviewer && !request.isByPerson()));
     }
 
-    /** The name may be that of a removed account. */
+    /** The name may be that of a removed account, or of a namesake with fewer rights. */
     private boolean knowsTargets(Principal principal, ChangeRequest request) {
         return request.targets().stream()
                 .map(TargetId::new)
-                .anyMatch(target -> Stream.of(Action.READ, Action.WRITE, Action.PROPOSE)
+                .allMatch(target -> Stream.of(Action.READ, Action.WRITE, Action.PROPOSE)
                         .anyMatch(action ->
                                 authorizer.decide(principal, action, target).allowsAnything()));
     }

@@ -255,11 +255,11 @@ final class RequestStore {
     /** Adds one that takes approvals. */
     void add(ChangeRequest request, Map<TargetId, TargetChange> changes) {
         List<byte[]> parts = encode(request, List.copyOf(changes.entrySet()));
-        int bytes = parts.stream().mapToInt(part -> part.length).sum();
+
         if (request.proposal() != null) {
-            requireRoomForProposal(parts.size(), bytes);
+            requireRoomForProposal(request.author(), parts);
         }
-        makeRoom(request.author(), bytes, false);
+        makeRoom(request.author(), bytes(parts), false);
         List<RecordChange> records = new ArrayList<>(List.of(requests.creation(request.id(), request)));
         for (int i = 0; i < parts.size(); i++) {
             records.add(differences.creation(request.id() + (i == 0 ? "" : "/" + i), parts.get(i)));
@@ -269,17 +269,26 @@ final class RequestStore {
         }
     }
 
-    /** Proposals get half of the room, so that they cannot keep writers from asking for approvals. */
-    private void requireRoomForProposal(int records, int bytes) {
-        List<Table.Row<byte[]>> open = ofApproval().stream()
-                .filter(one -> one.status().isOpen() && one.request().proposal() != null)
-                .flatMap(one -> parts(one.request()).stream())
-                .toList();
-        if (open.size() + records > COUNT_MAX / 2
-                || open.stream().mapToLong(part -> part.value().length).sum() + bytes > BYTES_TOGETHER_MAX / 2) {
-            throw full("there are at most " + COUNT_MAX / 2 + " open proposals, with " + BYTES_TOGETHER_MAX / 2
+    /** Proposals get half of the room, and those of one author half of what the others leave. So no author can keep others from asking. */
+    private void requireRoomForProposal(String author, List<byte[]> added) {
+        List<byte[]> own = new ArrayList<>(added);
+        List<byte[]> others = new ArrayList<>();
+        for (Stored one : ofApproval()) {
+            if (one.status().isOpen() && one.request().proposal() != null) {
+                parts(one.request())
+                        .forEach(part -> (one.request().author().equals(author) ? own : others).add(part.value()));
+            }
+        }
+        int countMax = (COUNT_MAX / 2 - others.size()) / 2;
+        int bytesMax = (BYTES_TOGETHER_MAX / 2 - bytes(others)) / 2;
+        if (own.size() > countMax || bytes(own) > bytesMax) {
+            throw full("there is room for " + countMax + " open proposals of " + author + ", with " + bytesMax
                     + " bytes together; some have to be committed, rejected or withdrawn first");
         }
+    }
+
+    private static int bytes(List<byte[]> parts) {
+        return parts.stream().mapToInt(part -> part.length).sum();
     }
 
     /** A difference in parts that each fit into a record, and have whole targets. */

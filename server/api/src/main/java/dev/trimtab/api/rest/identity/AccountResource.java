@@ -87,7 +87,7 @@ public final class AccountResource {
                         call.principal(),
                         Stream.concat(removal.stream(), restored.removing(name).stream())
                                 .toList()));
-        requests.withdrawAll(request -> request.author().equals(name));
+        requests.forget(name);
         changeSets.discardAll(name);
     }
 

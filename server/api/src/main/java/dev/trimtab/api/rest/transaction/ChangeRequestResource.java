@@ -4,7 +4,6 @@ import static dev.trimtab.api.rest.http.Dtos.each;
 import static dev.trimtab.api.rest.http.Dtos.nullIfEmpty;
 
 import dev.trimtab.api.rest.call.Call;
-import dev.trimtab.api.rest.http.WriteOptions;
 import dev.trimtab.contract.common.ApiTargetChangeDto;
 import dev.trimtab.contract.reviews.ApprovalCommentDto;
 import dev.trimtab.contract.reviews.ApprovalDecisionDto;
@@ -14,7 +13,6 @@ import dev.trimtab.contract.reviews.NewChangeRequestDto;
 import dev.trimtab.contract.reviews.ReviewsApi;
 import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.authz.Source;
-import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Notices;
 import dev.trimtab.core.log.history.History;
 import dev.trimtab.core.log.history.HistoryFilter;
@@ -24,7 +22,6 @@ import dev.trimtab.model.Path;
 import dev.trimtab.reviews.changerequest.ChangeRequest;
 import dev.trimtab.reviews.changerequest.ChangeRequests;
 import dev.trimtab.reviews.changerequest.ChangeRequests.View;
-import dev.trimtab.reviews.changerequest.Proposals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +49,10 @@ public record ChangeRequestResource(
 
     private boolean has(View view) {
         return !isApprovals || !view.request().reviewerCommits();
+    }
+
+    private ProposalCommits proposals() {
+        return new ProposalCommits(requests, sets.changes());
     }
 
     private View named(Call<?> call) {
@@ -100,7 +101,7 @@ public record ChangeRequestResource(
         View view = named(call);
         ChangeRequest request = view.request();
         if (request.proposal() != null) {
-            commitProposal(call, view, request.proposal().undoes());
+            proposals().commit(call, view);
             return;
         }
         ChangeRequest.Draft draft = request.draft();
@@ -121,24 +122,6 @@ public record ChangeRequestResource(
         sets.commit(call, draft.id(), request.comment());
     }
 
-    private void commitProposal(Call<?> call, View view, long undoes) {
-        ChangeRequest request = view.request();
-        Changes changes = sets.changes();
-        WriteOptions given = changes.options(call);
-        if (!changes.isKeyUsed(call.principal(), given)) {
-            ChangeRequests.requireOpen(request.id(), view.status());
-        }
-        WriteOptions options =
-                given.commented(Proposals.credited(request, ChangeSetResource.comment(call, given, request.comment())));
-        Principal committer = call.principal().committing(request.id());
-        Proposals.Change change = requests.proposals().change(committer, request);
-        CommitResult result = ChangeSetResource.explaining(() -> undoes > 0
-                ? changes.rollBack(committer, undoes, options)
-                : changes.commit(
-                        new Changes.Request(committer, change.operations(), Map.of(), options), change.lineages()));
-        changes.answerWithTransaction(call, result, options);
-    }
-
     public ApprovalDto decide(Call<ApprovalCommentDto> call, boolean approves) {
         String comment = call.largeBody().commentOr("");
         return whole(
@@ -154,9 +137,14 @@ public record ChangeRequestResource(
                 each(shown.entrySet(), one -> TransactionJson.change(one.getKey(), one.getValue()));
         Notices notices = requests.notices(principal, view);
         List<String> all = new ArrayList<>(needsOthers ? warnings.of(view.request(), shown) : List.of());
+        boolean isApproved = requests.mayCommit(principal, view.request().id());
+        Optional<String> obstacle = isApproved && view.request().proposal() != null
+                ? proposals().obstacle(principal, view.request())
+                : Optional.empty();
+        obstacle.ifPresent(all::add);
         all.addAll(notices.warnings());
         return summary.withChanges(changes)
-                .withMayCommit(requests.mayCommit(principal, view.request().id()))
+                .withMayCommit(isApproved && obstacle.isEmpty())
                 .withEditGroups(EditGroups.ofMany(changes))
                 .withWarnings(nullIfEmpty(all))
                 .withNotInEffect(TransactionJson.notInEffect(notices))

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -306,6 +307,7 @@ public final class History {
                 transaction.account(),
                 transaction.commentFor(principal, authorizer, earlier),
                 IdempotencyKey.NONE,
-                targets));
+                targets,
+                Set.of()));
     }
 }

@@ -83,7 +83,8 @@ public final class SecretEraser implements Eraser {
                 transaction.account(),
                 transaction.comment(),
                 transaction.idempotencyKey(),
-                Map.copyOf(targets));
+                Map.copyOf(targets),
+                transaction.unchanged());
     }
 
     /** A value that stands at a path of the target, without the secrets. */

@@ -16,8 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param comment why; empty when nothing was said
  * @param idempotencyKey with what it stands for
  * @param targets what it changed, by target in the order of their names
+ * @param unchanged the targets that its author wrote to without a change; only kept with a comment
  */
 public record Transaction(
         long index,
@@ -38,7 +41,8 @@ public record Transaction(
         @Nullable String account,
         String comment,
         IdempotencyKey idempotencyKey,
-        Map<TargetId, TargetChange> targets) {
+        Map<TargetId, TargetChange> targets,
+        Set<TargetId> unchanged) {
     public Transaction {
         targets = Collections.unmodifiableMap(new TreeMap<>(targets));
     }
@@ -51,7 +55,7 @@ public record Transaction(
             String comment,
             IdempotencyKey idempotencyKey,
             Map<TargetId, TargetChange> targets) {
-        this(index, time, principal, null, comment, idempotencyKey, targets);
+        this(index, time, principal, null, comment, idempotencyKey, targets, Set.of());
     }
 
     public Actor author() {
@@ -59,13 +63,14 @@ public record Transaction(
     }
 
     /**
-     * The comment for a reader of some targets. It is empty unless those are all that the author has changed, since it can speak of any of
+     * The comment for a reader of some targets. It is empty unless those are all that the author has written to, since it can speak of any of
      * them. The output of services does not count: the author need not know where that goes.
      */
     public String commentFor(Predicate<TargetId> isReadable) {
         Map<TargetId, TargetChange> own = Maps.filterValues(targets, change -> !change.isOnlyRendered());
         return comment.isEmpty()
-                        || (own.isEmpty() ? targets : own).keySet().stream().allMatch(isReadable)
+                        || Stream.concat((own.isEmpty() ? targets : own).keySet().stream(), unchanged.stream())
+                                .allMatch(isReadable)
                 ? comment
                 : "";
     }
@@ -84,18 +89,25 @@ public record Transaction(
     }
 
     public Transaction commented(String other) {
-        return new Transaction(index, time, principal, account, other, idempotencyKey, targets);
+        return new Transaction(index, time, principal, account, other, idempotencyKey, targets, unchanged);
     }
 
     /** The same, once its place is known. */
     public Transaction at(long place) {
-        return new Transaction(place, time, principal, account, comment, idempotencyKey, targets);
+        return new Transaction(place, time, principal, account, comment, idempotencyKey, targets, unchanged);
     }
 
     /** Its changes of some targets. */
     public Transaction only(Predicate<TargetId> isKept) {
         return new Transaction(
-                index, time, principal, account, comment, idempotencyKey, Maps.filterKeys(targets, isKept::test));
+                index,
+                time,
+                principal,
+                account,
+                comment,
+                idempotencyKey,
+                Maps.filterKeys(targets, isKept::test),
+                unchanged);
     }
 
     /** The same, saying where something was changed and not what. */
@@ -103,7 +115,7 @@ public record Transaction(
         Map<TargetId, TargetChange> bare = new TreeMap<>();
         targets.forEach(
                 (target, change) -> bare.put(target, new TargetChange(change.model(), change.revision(), List.of())));
-        return new Transaction(index, time, principal, account, comment, idempotencyKey, bare);
+        return new Transaction(index, time, principal, account, comment, idempotencyKey, bare, unchanged);
     }
 
     /** The revision each target came to. */

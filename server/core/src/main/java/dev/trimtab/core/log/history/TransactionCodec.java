@@ -28,7 +28,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,16 @@ public final class TransactionCodec {
                 out.writeStringField("account", transaction.account());
             }
             out.writeStringField("comment", transaction.comment());
+            if (!transaction.unchanged().isEmpty()) {
+                out.writeStringField(
+                        "unchanged",
+                        String.join(
+                                " ",
+                                transaction.unchanged().stream()
+                                        .map(TargetId::value)
+                                        .sorted()
+                                        .toList()));
+            }
             out.writeStringField("key", transaction.idempotencyKey().text());
             out.writeStringField("digest", transaction.idempotencyKey().digest());
             out.writeObjectFieldStart("targets");
@@ -187,6 +199,7 @@ public final class TransactionCodec {
             Instant time = Instant.EPOCH;
             String principal = "";
             String account = null;
+            Set<TargetId> unchanged = Set.of();
             String comment = "";
             String key = "";
             String digest = "";
@@ -200,6 +213,10 @@ public final class TransactionCodec {
                     case "time" -> time = Instant.parse(in.getText());
                     case "principal" -> principal = in.getText();
                     case "account" -> account = in.getText();
+                    case "unchanged" ->
+                        unchanged = Set.copyOf(Stream.of(in.getText().split(" ", -1))
+                                .map(TargetId::new)
+                                .toList());
                     case "comment" -> comment = in.getText();
                     case "key" -> key = in.getText();
                     case "digest" -> digest = in.getText();
@@ -208,7 +225,14 @@ public final class TransactionCodec {
                 }
             }
             return new Transaction(
-                    committed.index(), time, principal, account, comment, new IdempotencyKey(key, digest), targets);
+                    committed.index(),
+                    time,
+                    principal,
+                    account,
+                    comment,
+                    new IdempotencyKey(key, digest),
+                    targets,
+                    unchanged);
         }
 
         private void checkVersion(int version) {

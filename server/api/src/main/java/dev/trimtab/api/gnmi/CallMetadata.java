@@ -18,18 +18,24 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a call says about revisions, in an extension or, for clients that cannot build one, in its metadata. */
-final class RevisionMetadata implements ServerInterceptor {
+/** What a call says about revisions and proposals, in an extension or, for clients that cannot build one, in its metadata. */
+final class CallMetadata implements ServerInterceptor {
     private static final Metadata.Key<String> EXPECTED = key("trimtab-expected-revision");
     private static final Metadata.Key<String> RESUME = key("trimtab-resume-after");
     private static final Metadata.Key<String> WANTED = key("trimtab-revisions");
-    private static final Context.Key<Given> GIVEN = Context.key("revisions in the metadata");
+    private static final Metadata.Key<String> PROPOSE = key("trimtab-propose");
+    private static final Context.Key<Given> GIVEN = Context.key("options in the metadata");
 
     /** The texts of one call; null where it has none. */
     record Given(
             @Nullable String expected,
             @Nullable String resumeAfter,
-            @Nullable String wanted) {
+            @Nullable String wanted,
+            @Nullable String propose) {
+        boolean proposes(SetOptions options) {
+            return isTrue(PROPOSE, propose) || options.getPropose();
+        }
+
         /** The revision that a Set expects. */
         Optional<Revision> expected(SetOptions options) {
             return revision(EXPECTED, expected, options.hasExpectedRevision(), options.getExpectedRevision());
@@ -43,10 +49,7 @@ final class RevisionMetadata implements ServerInterceptor {
 
         /** Whether the responses are to name revisions. */
         boolean areWanted(List<Extension> extensions) {
-            if (wanted != null && !wanted.matches("true|false")) {
-                throw Extensions.malformed("the metadata " + WANTED.name() + " is '" + wanted + "', not true or false");
-            }
-            return "true".equals(wanted)
+            return isTrue(WANTED, wanted)
                     || SetExtension.revisionOptions(extensions).isPresent();
         }
     }
@@ -66,7 +69,7 @@ final class RevisionMetadata implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        var given = new Given(headers.get(EXPECTED), headers.get(RESUME), headers.get(WANTED));
+        var given = new Given(headers.get(EXPECTED), headers.get(RESUME), headers.get(WANTED), headers.get(PROPOSE));
         return Contexts.interceptCall(Context.current().withValue(GIVEN, given), call, headers, next);
     }
 
@@ -80,6 +83,13 @@ final class RevisionMetadata implements ServerInterceptor {
             throw Extensions.malformed(key.name() + ": '" + number + "' is not a revision");
         }
         return Optional.ofNullable(number).map(digits -> new Revision(Long.parseLong(digits)));
+    }
+
+    private static boolean isTrue(Metadata.Key<String> key, @Nullable String text) {
+        if (text != null && !text.matches("true|false")) {
+            throw Extensions.malformed("the metadata " + key.name() + " is '" + text + "', not true or false");
+        }
+        return "true".equals(text);
     }
 
     private static Metadata.Key<String> key(String name) {
