@@ -3,8 +3,10 @@ package dev.trimtab.cli.config;
 import dev.trimtab.cli.client.Call;
 import dev.trimtab.cli.client.ConfigPath;
 import dev.trimtab.cli.client.Schemas;
+import dev.trimtab.cli.common.ExitCode;
 import dev.trimtab.cli.grammar.Declaration;
 import dev.trimtab.cli.text.Outline;
+import dev.trimtab.cli.text.Plain;
 import dev.trimtab.cli.text.SchemaText;
 import dev.trimtab.cli.text.Table;
 import dev.trimtab.contract.targets.PickListDto;
@@ -35,17 +37,22 @@ public final class ReadCommands {
         var depth = get.option("--depth N", "shows N levels; all when left out", 0);
         var noDefaults = get.flag("--no-defaults", "leaves out values that nobody has set");
         var revision = get.optionOf("--revision N", "the configuration as it was at this revision", Long.class);
-        get.prints(
-                _ -> {
-                    var call = Call.at(TargetsApi.GET_DATA, target.get(), path.get())
-                            .query("content", content.get())
-                            .query("depth", depth.get() > 0 ? depth.get() : null)
-                            .query("defaults", noDefaults.get() ? false : null);
-                    return revision.get()
-                            .map(past -> call.query("revision", past).aboutThePast())
-                            .orElse(call);
-                },
-                Outline::lines);
+        var output = get.output();
+        get.runs(api -> {
+            var call = Call.at(TargetsApi.GET_DATA, target.get(), path.get())
+                    .query("content", content.get())
+                    .query("depth", depth.get() > 0 ? depth.get() : null)
+                    .query("defaults", noDefaults.get() ? false : null);
+            var answer = api.send(revision.get()
+                    .map(past -> call.query("revision", past).aboutThePast())
+                    .orElse(call)
+                    .request());
+            output.print(answer.body(), () -> Outline.lines(answer.body()));
+            answer.headers().allValues("Trimtab-Warning").stream()
+                    .map(Plain::of)
+                    .forEach(get.terminal()::warn);
+            return ExitCode.OK;
+        });
     }
 
     public static void explain(Declaration explain) {

@@ -35,7 +35,7 @@ final class ModelSecrets {
         var secret = secrets.repeatedOption("--secret PATH", SECRET);
         var open = secrets.repeatedOption("--public PATH", PUBLIC + "; also takes back a --secret");
         var declines = secrets.flag("--no-defaults", "leaves the known secrets of standards and vendors readable");
-        secrets.changesWithoutAsking(api -> {
+        secrets.changes(api -> {
             if (!Collections.disjoint(secret.get(), open.get())) {
                 throw new WrongInputException("a path cannot be both --secret and --public");
             }

@@ -5,6 +5,7 @@ import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.runtime.controller.Supervised;
 import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.TargetSettings;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.model.TargetId;
 import dev.trimtab.southbound.driver.AdapterRecord;
 import dev.trimtab.southbound.state.StateReports;
@@ -30,7 +31,11 @@ final class BackendControllers {
 
     /** The controllers of one target's backends. */
     private record Running(
-            TargetSettings settings, TargetState state, List<BackendController> backends, List<Supervised> threads) {
+            TargetSettings settings,
+            Set<SchemaNode> secrets,
+            TargetState state,
+            List<BackendController> backends,
+            List<Supervised> threads) {
         void end() {
             threads.forEach(Supervised::cancel);
             backends.forEach(BackendController::end);
@@ -99,6 +104,7 @@ final class BackendControllers {
                     target,
                     new Running(
                             wanted,
+                            secretsLeftOut(wanted),
                             state,
                             backends,
                             backends.stream().map(services.supervisor()::start).toList()));
@@ -132,11 +138,34 @@ final class BackendControllers {
     synchronized void add(Change change) {
         if (change.tree() == Change.Tree.INTENDED) {
             of(change.target()).forEach(backend -> backend.add(change));
+            if (change.target().equals(TargetId.SYSTEM)) {
+                followMarks();
+            }
         }
+    }
+
+    /** In a new session an adapter gets the whole configuration, and so writes its files by the new marks. */
+    private void followMarks() {
+        running.values().stream()
+                .filter(present -> !present.secrets().equals(secretsLeftOut(present.settings())))
+                .toList()
+                .forEach(present -> restart(present.settings().target()));
+    }
+
+    /** Only the adapter git leaves marked secrets out. */
+    private Set<SchemaNode> secretsLeftOut(TargetSettings settings) {
+        return settings.backends().values().stream()
+                .flatMap(connection -> Stream.ofNullable(connection.adapter()))
+                .filter(adapter -> adapter.name().equals("git"))
+                .findAny()
+                .flatMap(_ -> targets.findLoaded(settings.target()))
+                .map(view -> view.model().root().marks().leaves())
+                .orElse(Set.of());
     }
 
     /** The feed has dropped changes, so each reconciler has to compare configurations. */
     synchronized void missedChanges() {
+        followMarks();
         running.forEach((target, present) -> targets.find(target).ifPresent(view -> {
             for (BackendController backend : present.backends()) {
                 backend.backlog().missed(view.snapshot().revision());

@@ -8,6 +8,7 @@ import dev.trimtab.core.authz.PolicyDecision;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.Operation;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.log.TargetResult;
 import dev.trimtab.core.port.audit.AuditEvent;
 import dev.trimtab.core.read.ReadService;
@@ -16,8 +17,10 @@ import dev.trimtab.core.target.ConnectionSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.transaction.TestModels;
 import dev.trimtab.core.transaction.TestServer;
+import dev.trimtab.engine.json.Visibility;
 import dev.trimtab.engine.schema.Content;
 import dev.trimtab.engine.schema.SecretPaths;
+import dev.trimtab.engine.tree.VisibleEdits;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.TargetId;
@@ -228,5 +231,16 @@ final class ConfiguredRouter implements AutoCloseable {
         southbound.close();
         server.close();
         mark();
+    }
+
+    /** As somebody gets it who may not reveal secrets. */
+    String maskedPreviewOfDelete(String path) {
+        CommitResult dryRun = server.service()
+                .tryOut(new Command(TestServer.ADMIN, List.of(new Operation.Delete(ROUTER, Path.parse(path)))));
+        TargetChange change = requireNonNull(dryRun.targets().get(ROUTER));
+        var masked = VisibleEdits.of(MODELS.require(change.model()).model(), change.edits(), Visibility.MASKED);
+        return southbound
+                .previews(ROUTER, new TargetChange(change.model(), change.revision(), masked))
+                .toString();
     }
 }

@@ -385,4 +385,12 @@ class UndoTest {
                 .contains("/net/port[name=(secret)]/mtu")
                 .doesNotContain("mgmt");
     }
+
+    @Test
+    void dryRunThatDeletesAMaskedValueHasAPreview() {
+        router.importAll();
+        router.mark("/net/port/text", "/net/port/mtu");
+        router.set(PORT + "/text", "'hush'");
+        assertThat(router.maskedPreviewOfDelete(PORT)).doesNotContain("hush", "on the device, not");
+    }
 }

@@ -204,6 +204,13 @@ public final class GitClient implements SystemClient {
         }
     }
 
+    /** A file may be named after a secret. The commit has the name. */
+    @Override
+    public String nameInLog(ObjectKey key) {
+        return key.kind() + " in '/" + key.name().substring(0, key.name().lastIndexOf('/') + 1) + "' of "
+                + key.endpoint();
+    }
+
     /** Without a ledger, the caller knows its files. */
     private boolean isOwn(ObjectKey key) {
         ClientContext attached = context;

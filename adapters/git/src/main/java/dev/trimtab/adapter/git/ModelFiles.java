@@ -14,6 +14,7 @@ import dev.trimtab.model.PathElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** The files of any model: one for each entry of an outermost list, and {@code configuration.yaml} for the rest. */
 final class ModelFiles implements Translation {
@@ -30,6 +31,11 @@ final class ModelFiles implements Translation {
         List<ConfigNode> parts = new ArrayList<>(List.of(configuration));
         addEntries(root, configuration, parts);
         return parts;
+    }
+
+    @Override
+    public Set<?> markedSecrets() {
+        return root.marks().leaves();
     }
 
     private static void addEntries(SchemaNode schema, ConfigNode node, List<ConfigNode> parts) {

@@ -211,4 +211,11 @@ class GitClientTest {
     private static void write(GitClient client) throws BackendException, UntranslatableException {
         client.put(client.file("a.txt", Path.ROOT, "text\n"), false);
     }
+
+    @Test
+    void logHasNoFileNames() throws Exception {
+        GitClient client = client(origin.path(), "");
+        String name = client.nameInLog(client.key("community/hush.yaml"));
+        assertThat(name).contains("community/").doesNotContain("hush");
+    }
 }

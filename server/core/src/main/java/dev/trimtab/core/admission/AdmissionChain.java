@@ -74,6 +74,13 @@ public final class AdmissionChain {
         return checks.stream().flatMap(check -> check.copiesOf(some).stream()).toList();
     }
 
+    /** As {@link AdmissionCheck#effectsOfUnmarking}, for all checks. */
+    public List<String> effectsOfUnmarking(List<TargetId> some) {
+        return checks.stream()
+                .flatMap(check -> check.effectsOfUnmarking(some).stream())
+                .toList();
+    }
+
     private List<RulePaths> rules(@Nullable NormalizedNode system) {
         return checks.stream().flatMap(check -> check.rules(system).stream()).toList();
     }

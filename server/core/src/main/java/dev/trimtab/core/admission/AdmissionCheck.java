@@ -46,6 +46,11 @@ public interface AdmissionCheck {
         return List.of();
     }
 
+    /** What its feature does outside the store when leaves of these targets stop being secret: a sentence for each place. */
+    default List<String> effectsOfUnmarking(List<TargetId> targets) {
+        return List.of();
+    }
+
     /** Called on the caller's thread when its denial has refused a command that was no dry run. */
     default void denied(Failure failure) {}
 }

@@ -24,6 +24,7 @@ import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.SecretLeaves;
+import dev.trimtab.engine.tree.StrayMasks;
 import dev.trimtab.engine.validation.Link;
 import dev.trimtab.model.Revision;
 import dev.trimtab.model.TargetId;
@@ -316,7 +317,25 @@ public final class CandidateBuilder {
         written.put(target, change.verdict().links());
         violations.addAll(change.violations());
         failIfInvalid(target);
-        return partBuilder.of(draft);
+        Candidate.Part part = partBuilder.of(draft);
+        if (models.canHaveMarks(draft.model().id()) && hasNewValues(target)) {
+            violations.addAll(StrayMasks.in(
+                    draft.model(),
+                    part.edits(),
+                    draft.baseSnapshot().root(),
+                    part.tip().getRootNode().dataAfter()));
+            failIfInvalid(target);
+        }
+        return part;
+    }
+
+    /** False if the values were stored before, or come from the backend. */
+    private boolean hasNewValues(TargetId target) {
+        Command command = pending.command();
+        return !command.is(Source.Trait.UNDO)
+                && !command.is(Source.Trait.RESTORES_SERVER)
+                && command.lineageAt(target).importedFrom() == null
+                && targets.migrating(target).isEmpty();
     }
 
     private void failIfInvalid(TargetId target) {

@@ -52,10 +52,23 @@ record Marking(LoadedModel model, SecretPaths known, MarkedSecrets before, Marke
     Stream<String> notices() {
         return Streams.concat(
                 listed("these leaves become secret", after.beyond(before)),
+                listed(
+                        "these leaves below a public path stay secret, because a secret path marks them or they repeat a secret",
+                        stillSecret()),
                 listed("these leaves become readable, also in the history", before.beyond(after)),
                 listed(
                         "these secret paths of another version name no node in this one",
                         unmatched(after.settings().secret()).toList()));
+    }
+
+    private List<String> stillSecret() {
+        return Sets.difference(after.settings().open(), known.open()).stream()
+                .flatMap(path -> SecretPaths.find(model.root(), path + "/...").stream())
+                .filter(after.leaves()::contains)
+                .map(Object::toString)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private Stream<String> listed(String what, List<String> paths) {

@@ -7,6 +7,7 @@ import dev.trimtab.core.target.catalog.ModelBounds;
 import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.MarkedSecrets;
+import dev.trimtab.engine.schema.SchemaNode;
 import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.engine.yang.LoadChecks;
@@ -18,6 +19,7 @@ import dev.trimtab.model.Violation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,9 @@ public final class ModelChanges {
     private final Map<ModelId, Optional<Added>> changed = new TreeMap<>(Comparator.comparing(ModelId::toString));
 
     private final List<String> notices = new ArrayList<>();
+
+    /** The new marks, by the root of their model. */
+    private final Map<SchemaNode, MarkedSecrets> marks = new HashMap<>();
 
     private record Added(ServedModel served, ModelSettings settings) {}
 
@@ -114,7 +119,24 @@ public final class ModelChanges {
                         .toList())
                 .forEach(violations::add);
         marking.notices().forEach(notices::add);
+        if (!marking.after().leaves().equals(model.root().marks().leaves())) {
+            marks.put(model.root(), marking.after());
+        }
         changed.put(model.id(), Optional.of(new Added(served, settings)));
+    }
+
+    boolean canHaveMarks(ModelId id) {
+        return !models.isBuiltIn(id);
+    }
+
+    public boolean changesMarks() {
+        return !marks.isEmpty();
+    }
+
+    /** Whether a leaf will be secret or marked once the candidate is committed. */
+    public boolean isSecret(SchemaNode leaf) {
+        return leaf.isSecretInYang()
+                || marks.getOrDefault(leaf.root(), leaf.root().marks()).leaves().contains(leaf);
     }
 
     /** Adds what becomes secret, or readable. */

@@ -15,6 +15,7 @@ import dev.trimtab.engine.schema.LoadedModel;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.PathResolver;
 import dev.trimtab.engine.schema.SchemaNode;
+import dev.trimtab.engine.tree.SecretLeaves;
 import dev.trimtab.model.Path;
 import dev.trimtab.model.PathElement;
 import dev.trimtab.model.Revision;
@@ -204,5 +205,16 @@ public record VisibleTarget(TargetView view, Visibility visibility) {
     /** Whether the right to read covers the whole target. Secrets may be hidden. */
     public boolean isWhole() {
         return visibility.withSecretEntries().seesAllOf(Path.ROOT);
+    }
+
+    /** Whether configured entries below a visible node are left out only because their keys are secret. */
+    public boolean hasHiddenEntries(Instance at) {
+        return at.schema().hasSecretLists()
+                && visibility.visible(at.path())
+                && view().snapshot().read(at.id()).stream()
+                        .flatMap(node -> SecretLeaves.hiddenEntries(at, node, visibility).stream())
+                        .anyMatch(entry -> visibility
+                                .withSecretEntries()
+                                .visible(entry.instance().path()));
     }
 }

@@ -66,6 +66,13 @@ public final class SecretLeaves {
         return found;
     }
 
+    /** The leaves and leaf-lists in {@code node} that pass a test, secret or not. */
+    static List<Match> matching(Instance at, NormalizedNode node, Predicate<Match> wanted) {
+        List<Match> found = new ArrayList<>();
+        look(at, node, _ -> true, one -> isValue(one) && wanted.test(one), found);
+        return found;
+    }
+
     private static boolean isValue(Match one) {
         return !(one.node() instanceof MapNode || one.node() instanceof DataContainerNode);
     }

@@ -3,6 +3,7 @@ package dev.trimtab.southbound.observe;
 import com.google.common.collect.Iterables;
 import dev.trimtab.core.target.TargetSnapshot;
 import dev.trimtab.engine.json.JsonWriter;
+import dev.trimtab.engine.json.Mask;
 import dev.trimtab.engine.schema.Instance;
 import dev.trimtab.engine.schema.Match;
 import dev.trimtab.engine.schema.SchemaNode;
@@ -126,6 +127,8 @@ public final class Comparison {
     public static boolean isSame(SchemaNode schema, NormalizedNode ours, NormalizedNode theirs) {
         return UserOrder.isSame(ours, theirs)
                 || (schema.kind() == Kind.LEAF
+                        && !Mask.isIn(ours)
+                        && !Mask.isIn(theirs)
                         && Notation.isSame(
                                 schema.type().canonical(ours.body()),
                                 schema.type().canonical(theirs.body())));

@@ -230,7 +230,7 @@ final class Driver {
         private void log(ObjectKey key, String message) {
             log.atLevel(plan.puts().size() + plan.deletes().size() > LOGGED_MAX ? Level.DEBUG : Level.INFO)
                     .addKeyValue("target", target)
-                    .addKeyValue("object", key)
+                    .addKeyValue("object", client.nameInLog(key))
                     .log(message);
         }
 

@@ -96,7 +96,7 @@ public final class ObjectsBackend implements Backend {
     private boolean isResumed;
 
     /** @param adapters those that the target had when the translator was made */
-    private record TargetTranslator(Set<String> adapters, Translator translator) {}
+    private record TargetTranslator(Set<String> adapters, Set<?> secrets, Translator translator) {}
 
     /**
      * What a system was to hold.
@@ -334,8 +334,18 @@ public final class ObjectsBackend implements Backend {
 
     @Override
     public List<Preview> preview(TargetId target, Configuration configuration, ChangeInfo change) {
-        return new Previews(client.forTarget(target), target, ledgers.of(target), hosts, change)
-                .of(translator(target).preview(configuration.json()));
+        var previews = new Previews(client.forTarget(target), target, ledgers.of(target), hosts, change);
+        if (!translation.markedSecrets().isEmpty()) {
+            List<Preview> outdated = previews.of(
+                    translator(target).preview(configurations.getOrDefault(target, MissingNode.getInstance())));
+            if (!outdated.isEmpty()) {
+                return List.of(new Preview(
+                        outdated.getFirst().system(),
+                        "no preview: the system is not up to date, and may still hold secrets",
+                        false));
+            }
+        }
+        return previews.of(translator(target).preview(configuration.json()));
     }
 
     @Override
@@ -381,12 +391,15 @@ public final class ObjectsBackend implements Backend {
 
     private Translator translator(TargetId target, Map<TargetId, TargetTranslator> made, Combination.Held held) {
         Set<String> present = adapters.apply(target);
+        Set<?> secrets = translation.markedSecrets();
         return made.compute(
                         target,
-                        (_, known) -> known != null && known.adapters().equals(present)
+                        (_, known) -> known != null
+                                        && known.adapters().equals(present)
+                                        && known.secrets().equals(secrets)
                                 ? known
                                 : new TargetTranslator(
-                                        present, new Translator(translation.forTarget(target, present), held)))
+                                        present, secrets, new Translator(translation.forTarget(target, present), held)))
                 .translator();
     }
 

@@ -311,4 +311,9 @@ public interface SystemClient extends AutoCloseable {
     default List<String> warnings(List<ObjectChange> changes) {
         return List.of();
     }
+
+    /** What the log calls an object that was written or deleted. */
+    default String nameInLog(ObjectKey key) {
+        return key.toString();
+    }
 }

@@ -41,6 +41,11 @@ public interface Translation {
         return false;
     }
 
+    /** The nodes that it leaves out because the model's settings mark them as secret. When they change, all parts are translated again. */
+    default Set<?> markedSecrets() {
+        return Set.of();
+    }
+
     /** Settles what concerns the objects of several parts. Called for every configuration, after its parts are translated. */
     default void combine(Combination all) {}
 

@@ -60,6 +60,12 @@ public record ModelReads(
         var options = new JsonWriter.Options(media.strict(), defaults, content, depth).withAnnotations();
         Optional<Match> match = pages.page(ctx, query, request, match(request, options, fetched), options);
         VisibleTarget visible = fields(query, request);
+        if (request.visible().hasHiddenEntries(request.instance())) {
+            ctx.res()
+                    .addHeader(
+                            "Trimtab-Warning",
+                            "entries whose keys are secrets that you may not see are left out; a replace keeps them");
+        }
 
         String tag = match.map(found ->
                         EntityTag.of(request.visible(), found.instance(), fingerprints, visible, found, options))

@@ -107,10 +107,16 @@ public final class TargetFiles {
         return name.substring(0, name.lastIndexOf('/') + 1);
     }
 
-    /** Whether a file has a marked secret as plain text. False if it cannot be read. */
+    /** Whether a file itself has a marked secret as plain text. False if it cannot be read. */
     public boolean hasPlainSecrets(String name) {
-        ParsedFile file = lists.getOrDefault(folderOf(name), root).hasMarks() ? readIfValid(name) : null;
-        return file != null && file.hasPlainSecrets();
+        SchemaNode schema = name.equals(Layout.REST) ? root : lists.get(folderOf(name));
+        try {
+            return schema != null
+                    && schema.hasMarks()
+                    && parse(name, schema, text(files.get(name))).hasPlainSecrets();
+        } catch (DocumentException | FileException _) {
+            return false;
+        }
     }
 
     public Path masked(Path path) {

@@ -88,7 +88,7 @@ public record Exporter(ReadService reads, Authorities authorities, SealingKeys k
         var old = new TargetFiles(live.target(), live.root(), folder, keys);
         old.requireNoLinks();
         export.targets().add(live.target());
-        if (live.hides(Path.ROOT)) {
+        if (live.hides(Path.ROOT) && !live.visible().isWhole()) {
             export.partial().add(live.target());
         }
         Multimap<Path, Path> hidden = Multimaps.index(

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 public record GitCopies(Services services) implements AdmissionCheck {
 
     private static final int NAMED_MAX = 10;
+    private static final String GETS_PLAIN_TEXT =
+            " gets the former secrets as plain text, and keeps them in its history";
 
     @Override
     public Check place() {
@@ -39,13 +41,9 @@ public record GitCopies(Services services) implements AdmissionCheck {
                             "the repository " + repository.name() + " (" + repository.url() + "), of its clone git/"
                                     + services.cloneOf(repository).getFileName() + " in each node's data folder",
                             target));
-            services.targets().settings(target).stream()
-                    .flatMap(settings -> settings.backends().values().stream())
-                    .flatMap(connection -> Stream.ofNullable(connection.adapter()))
-                    .filter(adapter -> adapter.name().equals("git"))
-                    .forEach(adapter -> places.put(
-                            "the repository " + adapter.options().get("repository")
-                                    + ", of the adapter git's clone in each node's data folder",
+            adapterRepositories(target)
+                    .forEach(url -> places.put(
+                            "the repository " + url + ", of the adapter git's clone in each node's data folder",
                             target));
         }
         return places.asMap().entrySet().stream()
@@ -53,6 +51,38 @@ public record GitCopies(Services services) implements AdmissionCheck {
                         "what " + named(place.getValue()) + " had in these leaves stays readable in the history of "
                                 + place.getKey() + ", and of everybody's own clones; change these secrets")
                 .toList();
+    }
+
+    @Override
+    public List<String> effectsOfUnmarking(List<TargetId> targets) {
+        SetMultimap<String, TargetId> effects = TreeMultimap.create();
+        for (TargetId target : targets) {
+            services.authorities().repositories().of(target).ifPresent(repository -> {
+                String name = "the repository " + repository.name() + " (" + repository.url() + ")";
+                if (repository.writesBack()) {
+                    effects.put(name + GETS_PLAIN_TEXT, target);
+                }
+                if (repository.follow() != null) {
+                    effects.put(
+                            name
+                                    + " may not be followed until you export into it again, with the former secrets as plain text",
+                            target);
+                }
+            });
+            adapterRepositories(target)
+                    .forEach(url -> effects.put("the adapter git's repository " + url + GETS_PLAIN_TEXT, target));
+        }
+        return effects.asMap().entrySet().stream()
+                .map(effect -> named(effect.getValue()) + ": " + effect.getKey())
+                .toList();
+    }
+
+    private Stream<String> adapterRepositories(TargetId target) {
+        return services.targets().settings(target).stream()
+                .flatMap(settings -> settings.backends().values().stream())
+                .flatMap(connection -> Stream.ofNullable(connection.adapter()))
+                .filter(adapter -> adapter.name().equals("git"))
+                .map(adapter -> adapter.options().getOrDefault("repository", ""));
     }
 
     private static String named(Collection<TargetId> targets) {

@@ -3,7 +3,6 @@ package dev.trimtab.feature.gitops.repository;
 import com.google.common.collect.Maps;
 import dev.trimtab.engine.schema.MarkedSecrets;
 import dev.trimtab.engine.schema.SchemaNode;
-import dev.trimtab.feature.gitops.files.Layout;
 import dev.trimtab.feature.gitops.files.TargetFiles;
 import dev.trimtab.feature.gitops.settings.RepositorySettings;
 import dev.trimtab.model.TargetId;
@@ -56,10 +55,8 @@ final class PlainSecrets {
         former.forEach(name ->
                 now.put(new Version(target + "/" + name.substring(0, name.lastIndexOf('/') + 1), null, marks), true));
         for (String name : files.names()) {
-            if (former.isEmpty() || !name.equals(Layout.REST)) {
-                var version = new Version(target + "/" + name, files.id(name), marks);
-                now.put(version, Objects.requireNonNullElseGet(known.get(version), () -> files.hasPlainSecrets(name)));
-            }
+            var version = new Version(target + "/" + name, files.id(name), marks);
+            now.put(version, Objects.requireNonNullElseGet(known.get(version), () -> files.hasPlainSecrets(name)));
         }
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.collect.Sets;
 import dev.trimtab.core.authz.Source.Trait;
+import dev.trimtab.core.candidate.ModelChanges;
 import dev.trimtab.core.candidate.Workspace;
 import dev.trimtab.core.command.Command;
 import dev.trimtab.core.target.catalog.TargetCatalog;
@@ -86,6 +87,31 @@ record CatalogChange(Catalog before, Templates templatesBefore, Catalog after, T
                                     .map(next -> " reads the output of " + next)
                                     .collect(Collectors.joining(", which", first.toString(), ""))));
         }
+        if (!violations.isEmpty()) {
+            throw new Failure.Invalid(TargetId.SYSTEM, violations).asException();
+        }
+    }
+
+    /** Refuses marks with which a template would not compile. The templates were compiled with the present ones. */
+    void requireSecretsKept(ModelChanges models) {
+        if (!models.changesMarks()) {
+            return;
+        }
+        List<Violation> violations = new ArrayList<>();
+        templates
+                .compiled()
+                .forEach((service, template) -> Stream.concat(
+                                Stream.of(template),
+                                Stream.ofNullable(template.next()).map(Template.Next::template))
+                        .flatMap(version -> version.declared().flows().stream())
+                        .filter(flow -> flow.leaks(models::isSecret))
+                        .map(flow -> "line " + flow.line() + ": with these marks, service " + service
+                                + " would show the secret " + flow.source().path()
+                                + (flow.leaf() == null
+                                        ? ""
+                                        : " in " + flow.leaf().path()) + "; change its template first")
+                        .distinct()
+                        .forEach(message -> violations.add(ofTemplate(service, message))));
         if (!violations.isEmpty()) {
             throw new Failure.Invalid(TargetId.SYSTEM, violations).asException();
         }

@@ -106,6 +106,7 @@ public final class ServiceRenderer implements Renderer {
                 requireAdministrator(workspace.command());
             } else if (before.offers().equals(after.offers())
                     && workspace.models().removed().isEmpty()
+                    && !workspace.models().changesMarks()
                     && workspace.drafted().stream().noneMatch(after.byTarget()::containsKey)) {
                 return Map.of();
             }
@@ -116,6 +117,7 @@ public final class ServiceRenderer implements Renderer {
                 after,
                 catalogs.compile(after, workspace.models()::find));
         change.requireValid();
+        change.requireSecretsKept(workspace.models());
         change.requireLabels(workspace.command());
         return new Rendering(workspace, change, authorizer, store).run(records, redeployed);
     }

@@ -17,9 +17,13 @@ import java.util.Set;
  * What a template declares for all its expressions: lookup tables, and named values of the instance.
  *
  * @param warnings gets what is likely a mistake in an expression, with its line
+ * @param flows gets each leaf that an expression reads
  */
 public record Declarations(
-        Map<String, Map<String, String>> tables, Map<String, NamedValue> values, Set<String> warnings) {
+        Map<String, Map<String, String>> tables,
+        Map<String, NamedValue> values,
+        Set<String> warnings,
+        Set<Flow> flows) {
     /** A value may use those before it, so this also bounds how deep they nest. */
     private static final int VALUES_MAX = 100;
 
@@ -27,7 +31,8 @@ public record Declarations(
     public record NamedValue(Text text, Set<Place> reads, Set<String> variables) {}
 
     static Declarations of(Members document, List<ServedModel> models, XSchema instances) {
-        var declared = new Declarations(new HashMap<>(), new LinkedHashMap<>(), new LinkedHashSet<>());
+        var declared =
+                new Declarations(new HashMap<>(), new LinkedHashMap<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
         document.find("tables")
                 .ifPresent(all -> Members.mapping(all, "'tables'")
                         .forEach((name, table) -> declared.tables.put(

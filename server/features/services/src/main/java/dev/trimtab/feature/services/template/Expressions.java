@@ -156,15 +156,15 @@ public final class Expressions {
                         + " = 'true', or boolean(" + flag + ") to ask whether it is set"));
     }
 
-    private static void checkSecret(XSchema read, @Nullable SchemaNode leaf, int line) {
-        SchemaNode source = read.node();
-        boolean isSafe = leaf != null
-                && leaf.kind() == SchemaNode.Kind.LEAF
-                && (leaf.isSecret() || leaf.isMarked())
-                && (leaf.hasWriteOnly() || !source.hasWriteOnly());
-        if (read.type() != null && (source.isSecret() || source.isMarked()) && !isSafe) {
-            throw new DocumentException(
-                    line, source.path() + " is a secret, and can only be the value of a leaf that is as secret");
+    private void checkSecret(XSchema read, @Nullable SchemaNode leaf, int line) {
+        if (read.type() == null) {
+            return;
         }
+        var flow = new Flow(read.node(), leaf, line);
+        if (flow.leaks(node -> node.isSecret() || node.isMarked())) {
+            throw new DocumentException(
+                    line, read.node().path() + " is a secret, and can only be the value of a leaf that is as secret");
+        }
+        declared.flows().add(flow);
     }
 }
