@@ -31,7 +31,7 @@ public final class AgeLimit {
         this(clock, System::nanoTime);
     }
 
-    AgeLimit(InstantSource clock, LongSupplier nanoTime) {
+    public AgeLimit(InstantSource clock, LongSupplier nanoTime) {
         this.clock = clock;
         this.nanoTime = nanoTime;
         this.lastTime = clock.instant();

@@ -7,11 +7,14 @@ import dev.trimtab.core.authz.Principal;
 import dev.trimtab.core.candidate.Candidate;
 import dev.trimtab.core.command.CommitResult;
 import dev.trimtab.core.command.DestructiveEffect;
+import dev.trimtab.core.command.Preview;
+import dev.trimtab.core.command.TargetChange;
 import dev.trimtab.core.feed.Targets;
 import dev.trimtab.core.target.ModelSettings;
 import dev.trimtab.core.target.Models;
 import dev.trimtab.core.target.catalog.ModelCatalog;
 import dev.trimtab.engine.schema.SecretPaths;
+import dev.trimtab.engine.tree.Edit;
 import dev.trimtab.engine.validation.ServedModel;
 import dev.trimtab.model.ModelId;
 import dev.trimtab.model.Path;
@@ -31,26 +34,48 @@ record EarlierCopies(Models models, Targets targets, AdmissionChain admission, A
         if (system == null) {
             return result;
         }
-        var catalog = new ModelCatalog(models.system());
-        var touched = catalog.touched(
-                system.edits(), Set.of(), system.tip().getRootNode().dataAfter());
-        if (touched.isEmpty()
-                || !authorizer.decide(author, Action.READ, TargetId.SYSTEM).allows(Path.ROOT)) {
-            return result;
-        }
         NormalizedNode before = system.tip().getRootNode().dataBefore();
         NormalizedNode after = system.tip().getRootNode().dataAfter();
-        List<TargetId> marked = users(touched.stream().filter(id -> marksMore(catalog, id, before, after)));
-        List<TargetId> unmarked = users(touched.stream().filter(id -> marksMore(catalog, id, after, before)));
-        Stream<DestructiveEffect> effects = admission.effectsOfUnmarking(unmarked).stream()
-                .map(text -> new DestructiveEffect(
-                        TargetId.SYSTEM, "", "", DestructiveEffect.Kind.REPLACE, ModelCatalog.MODELS, text));
-        return result.withNotices(result.notices().withWarnings(admission.copiesOf(marked)))
-                .withEffects(Stream.concat(result.effects().stream(), effects).toList());
+        List<TargetId> marked = withMoreMarks(author, system.edits(), before, after);
+        return result.withNotices(
+                        result.notices().withWarnings(marked.isEmpty() ? List.of() : admission.copiesOf(marked)))
+                .withEffects(Stream.concat(
+                                result.effects().stream(),
+                                ofUnmarking(withMoreMarks(author, system.edits(), after, before)))
+                        .toList());
     }
 
-    private List<TargetId> users(Stream<ModelId> ids) {
-        return ids.flatMap(id ->
+    /** The effects of the marks that a change set or a change request takes back. */
+    Stream<DestructiveEffect> of(Principal reader, Preview preview) {
+        TargetChange change = preview.changes().get(TargetId.SYSTEM);
+        return change == null
+                ? Stream.empty()
+                : preview.targets().getOrDefault(TargetId.SYSTEM, Optional.empty()).stream()
+                        .flatMap(after -> ofUnmarking(withMoreMarks(
+                                reader,
+                                change.edits(),
+                                after.root(),
+                                targets.require(TargetId.SYSTEM).snapshot().root())));
+    }
+
+    private Stream<DestructiveEffect> ofUnmarking(List<TargetId> unmarked) {
+        return unmarked.isEmpty()
+                ? Stream.empty()
+                : admission.effectsOfUnmarking(unmarked).stream()
+                        .map(text -> new DestructiveEffect(
+                                TargetId.SYSTEM, "", "", DestructiveEffect.Kind.REPLACE, ModelCatalog.MODELS, text));
+    }
+
+    /** The targets whose models have marks in one configuration of {@code system} that they lack in another. */
+    private List<TargetId> withMoreMarks(
+            Principal reader, List<Edit> edits, @Nullable NormalizedNode from, @Nullable NormalizedNode to) {
+        var catalog = new ModelCatalog(models.system());
+        return catalog.touched(edits, Set.of(), to).stream()
+                .filter(id -> marksMore(catalog, id, from, to)
+                        && authorizer
+                                .decide(reader, Action.READ, TargetId.SYSTEM)
+                                .allows(Path.ROOT))
+                .flatMap(id ->
                         targets.all().stream().filter(view -> view.model().id().equals(id)))
                 .map(view -> view.snapshot().target())
                 .toList();

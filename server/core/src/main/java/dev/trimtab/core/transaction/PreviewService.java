@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Shows what commands would lead to, without the committer. Thread-safe. */
 public final class PreviewService {
@@ -27,15 +28,22 @@ public final class PreviewService {
     private final VisibleResults visible;
     private final DestructiveEffects effects;
     private final ChangeNotices notices;
+    private final EarlierCopies copies;
     private final int attemptsMax;
 
     PreviewService(
-            Previews previews, RightsCheck rights, VisibleResults visible, ChangeNotices notices, int attemptsMax) {
+            Previews previews,
+            RightsCheck rights,
+            VisibleResults visible,
+            ChangeNotices notices,
+            EarlierCopies copies,
+            int attemptsMax) {
         this.previews = previews;
         this.rights = rights;
         this.visible = visible;
         this.effects = notices.effects();
         this.notices = notices;
+        this.copies = copies;
         this.attemptsMax = attemptsMax;
     }
 
@@ -67,12 +75,18 @@ public final class PreviewService {
 
     /** The destructive effects of a valid preview, as far as a principal may know them. Asks the adapters. */
     public List<DestructiveEffect> effects(Principal principal, Preview preview) {
-        return effects.seenBy(principal, effects.of(preview), preview.changes());
+        return effects.seenBy(
+                principal,
+                Stream.concat(effects.of(preview).stream(), copies.of(principal, preview))
+                        .toList(),
+                preview.changes());
     }
 
     /** The same for somebody else's difference, which the principal has to judge and may not be allowed to make. */
     public List<DestructiveEffect> effects(Principal principal, Map<TargetId, TargetChange> changes) {
-        return effects.arePossible(changes.keySet()) ? effects(principal, preview(principal, changes)) : List.of();
+        return effects.arePossible(changes.keySet()) || changes.containsKey(TargetId.SYSTEM)
+                ? effects(principal, preview(principal, changes))
+                : List.of();
     }
 
     /** The notices of somebody else's difference, as a dry run would give them to the principal. */

@@ -134,7 +134,8 @@ public final class TransactionService implements AutoCloseable {
         this.effects = new DestructiveEffects(targets, authorizer);
         this.notices = new ChangeNotices(targets, committer.admission(), effects, authorizer);
         this.earlierCopies = new EarlierCopies(models, targets, committer.admission(), authorizer);
-        this.previews = new PreviewService(committer.previews(), rights, visible, notices, settings.preparationsMax());
+        this.previews = new PreviewService(
+                committer.previews(), rights, visible, notices, earlierCopies, settings.preparationsMax());
         this.rollbacks =
                 new RollbackService(this, store, earlierTargets, rights, this.audit, settings.preparationsMax());
         committer.admission().add(confirmedCommits.locks());

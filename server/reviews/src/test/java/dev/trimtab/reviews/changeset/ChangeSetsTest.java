@@ -79,7 +79,7 @@ final class ChangeSetsTest {
     }
 
     private PolicyDecision access(Principal principal, Action action, TargetId target) {
-        if (principal.equals(ANN) && (action == Action.WRITE || action == Action.PROPOSE)) {
+        if (principal.equals(ANN) && action == Action.WRITE) {
             Runnable once = meanwhile;
             meanwhile = () -> {};
             once.run();

@@ -63,11 +63,20 @@ public final class AlarmList {
 
     /** Shows what is stored. An alarm of a type that no source has any more is cleared. */
     public AlarmList(RecordStore store, AlarmTree tree, Collection<AlarmType> types, Supplier<List<Shelf>> shelves) {
+        this(store, tree, types, shelves, new AgeLimit(tree.clock()));
+    }
+
+    AlarmList(
+            RecordStore store,
+            AlarmTree tree,
+            Collection<AlarmType> types,
+            Supplier<List<Shelf>> shelves,
+            AgeLimit age) {
         this.records = new AlarmRecords(store);
         this.tree = tree;
         this.shelves = shelves;
         this.clock = tree.clock();
-        this.age = new AgeLimit(clock);
+        this.age = age;
         tree.begin(types);
         Set<String> known = types.stream().map(AlarmType::name).collect(Collectors.toSet());
         records.all()

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Iterables;
 import dev.trimtab.api.rest.RestFixture;
+import dev.trimtab.connections.AgeLimit;
 import dev.trimtab.core.log.ConfigStore;
 import dev.trimtab.core.port.alarm.AlarmId;
 import dev.trimtab.core.port.alarm.AlarmSource;
@@ -47,6 +48,7 @@ class AlarmListTest {
     private final ConfigStore store = ConfigStore.inMemory();
     private final List<Shelf> shelves = new ArrayList<>();
     private Instant now = Instant.parse("2026-12-27T10:00:00Z");
+    private long nanos;
     private AlarmList list;
     private Debounce debounce;
 
@@ -66,7 +68,8 @@ class AlarmListTest {
                 store,
                 new AlarmTree(rest.platform.kernel().targets(), () -> now),
                 List.of(TYPE),
-                () -> List.copyOf(shelves));
+                () -> List.copyOf(shelves),
+                new AgeLimit(() -> now, () -> nanos));
         debounce = new Debounce();
     }
 
@@ -83,6 +86,7 @@ class AlarmListTest {
 
     private void pass(long seconds) {
         now = now.plusSeconds(seconds);
+        nanos += Duration.ofSeconds(seconds).toNanos();
     }
 
     private Alarm only() {
@@ -109,6 +113,17 @@ class AlarmListTest {
         find();
         assertThat(shown().at("/alarm-list/alarm")).isEmpty();
         assertThat(store.records("alarms/")).isEmpty();
+    }
+
+    @Test
+    void aClearedAlarmOutlastsAJumpOfTheClock() {
+        find(FAULT);
+        find();
+
+        now = now.plus(Duration.ofDays(400));
+        find();
+
+        assertThat(only().isRaised()).isFalse();
     }
 
     @Test
