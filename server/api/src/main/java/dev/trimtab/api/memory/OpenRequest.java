@@ -29,7 +29,12 @@ public final class OpenRequest implements WorkingMemory, AutoCloseable {
     }
 
     @Override
-    public synchronized void need(long bytes) {
+    public void need(long bytes) {
+        need(bytes, "the request reads or deletes so much");
+    }
+
+    @Override
+    public synchronized void need(long bytes, String cause) {
         if (isClosed || bytes <= Math.max(reserved, FREE_BYTES)) {
             return;
         }
@@ -42,7 +47,7 @@ public final class OpenRequest implements WorkingMemory, AutoCloseable {
             reserved = 0;
             String reason = e.isTooLarge() ? "more memory than the server has for one" : "more memory than is free now";
             throw new Failure.Throttled(
-                            "the request reads or deletes so much that it needs " + reason + " (" + ((bytes >> 20) + 1)
+                            cause + " that it needs " + reason + " (" + ((bytes >> 20) + 1)
                                     + " MB); do it in smaller parts, or give the server a larger heap",
                             RequestMemory.RETRY)
                     .asException();

@@ -42,7 +42,7 @@ final class XlsxArchive {
 
     /** The empty result of a formula in a cell without a type, or of a number: nobody has computed it. */
     private static final Pattern NO_RESULT = Pattern.compile(
-            "(<c(?![^<>]{0,200}\\bt=\"str\")[^<>]{0,200}><f[^<>]{0,200}>[^<]{0,9000}(?:</f>)?)<v(?: ?/>|></v>)");
+            "(<c(?![^<>]{0,200}\\bt=\"str\")[^<>]{0,200}+><f[^<>]{0,200}+>[^<]{0,9000}+(?:</f>)?)<v(?: ?/>|></v>)");
 
     private XlsxArchive() {}
 

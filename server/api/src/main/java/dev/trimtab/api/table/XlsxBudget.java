@@ -37,13 +37,13 @@ final class XlsxBudget implements WorkingMemory {
     /** Reserves memory until the request ends. */
     void keep(long bytes) {
         kept += bytes;
-        request.need(kept + ofRows);
+        need(ofRows);
     }
 
     @Override
     public void need(long bytes) {
         ofRows = Math.max(ofRows, bytes);
-        request.need(kept + ofRows);
+        request.need(kept + ofRows, "the workbook is so large");
     }
 
     /** Refuses the workbook for what it has otherwise. */

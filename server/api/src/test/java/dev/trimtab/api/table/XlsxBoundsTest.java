@@ -3,6 +3,8 @@ package dev.trimtab.api.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.trimtab.api.memory.OpenRequest;
+import dev.trimtab.api.memory.RequestMemory;
 import dev.trimtab.engine.memory.WorkingMemory;
 import java.io.IOException;
 import java.util.Map;
@@ -64,6 +66,15 @@ class XlsxBoundsTest {
         IntStream.range(0, 5000).forEach(i -> parts.put("x".repeat(200) + i, ""));
 
         assertThatThrownBy(() -> Workbooks.read(Workbooks.pack(parts))).hasMessageContaining("too many parts");
+    }
+
+    @Test
+    void refusalForMemoryBlamesTheWorkbook() throws IOException {
+        byte[] workbook = Workbooks.pack(Workbooks.parts(FIRST_STRING, "<si/>".repeat(100_000), ""));
+        try (var request = new OpenRequest(new RequestMemory(4 << 20, _ -> true), "reader", 0)) {
+            assertThatThrownBy(() -> request.charging(() -> Workbooks.read(workbook)))
+                    .hasMessageContaining("the workbook is so large that it needs more memory than the server has");
+        }
     }
 
     @Test

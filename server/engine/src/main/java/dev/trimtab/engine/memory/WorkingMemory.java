@@ -42,4 +42,9 @@ public interface WorkingMemory {
      * @throws dev.trimtab.engine.failure.FailureException with {@code Throttled} if there is not so much
      */
     void need(long bytes);
+
+    /** The same, with the words that begin the refusal, such as "the file is so large". */
+    default void need(long bytes, String cause) {
+        need(bytes);
+    }
 }
