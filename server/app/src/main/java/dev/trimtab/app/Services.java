@@ -111,9 +111,10 @@ final class Services implements AutoCloseable {
                             southbound.unrestored(),
                             host::access,
                             new KeysFeature.Local(
-                                    new DataKeys(store.reencryption(), node.keys(), clock),
+                                    new DataKeys(store.reencryption(), () -> askForKeys(node), clock),
                                     config.credentials(),
-                                    config.backups().map(BackupSchedule::folder)))));
+                                    config.backups().map(BackupSchedule::folder),
+                                    config.cluster().isPresent()))));
             this.platform = features.platform();
             startControllers(southbound, node);
         } catch (IOException | RuntimeException e) {
@@ -246,6 +247,13 @@ final class Services implements AutoCloseable {
                 .ifPresent(schedule ->
                         supervise(new ScheduledBackups(schedule, platform.base().backups(), targets, clock)));
         parts.keep(features.start());
+    }
+
+    private SortedMap<String, Optional<NodeKeys>> askForKeys(Host node) {
+        SortedMap<String, Optional<NodeKeys>> reports = node.keys().get();
+        new ExposedKeys(standby.store())
+                .noteReports(reports.values(), standby.store().keyring());
+        return reports;
     }
 
     /** A recovered cluster has no file with their ids. */

@@ -144,8 +144,39 @@ class ClusterKeysTest {
             String last = changeKeyFile(1);
             awaitKeys(cluster, status -> allHave(status, "key-file", last));
             assertThat(cluster.rest(1, "POST", KEYS + "/after-theft?new-key=" + last, "")
-                            .status())
-                    .isEqualTo(200);
+                            .body()
+                            .path("exposed")
+                            .toString())
+                    .contains("node file", "cluster new-ca");
+        }
+    }
+
+    @Test
+    void keyThatOnlyTheStolenNodeHadIsRefusedByTheNextLeader() throws Exception {
+        try (var cluster = new TestCluster(folder)) {
+            for (int node = 1; node <= 3; node++) {
+                Files.copy(folder.resolve("data.key"), keyFile(node));
+                start(cluster, node);
+            }
+            cluster.init(1);
+            cluster.join(2, 1);
+            cluster.join(3, 1);
+            String stolen = changeKeyFile(3);
+            byte[] stolenFile = Files.readAllBytes(keyFile(3));
+            String inFront = changeKeyFile(3);
+            awaitKeys(cluster, status -> status.path("warnings").toString().contains(inFront));
+
+            cluster.stop(3);
+            cluster.lead(2);
+            cluster.send(2, new NodeCommand.Remove("n3"));
+            Files.write(keyFile(1), stolenFile);
+            Files.write(keyFile(2), stolenFile);
+            awaitKeys(cluster, status -> allHave(status, "key-file", stolen));
+
+            assertThat(cluster.rest(1, "POST", KEYS + "/after-theft?new-key=" + stolen, "")
+                            .body()
+                            .toString())
+                    .contains("when a node was removed");
         }
     }
 

@@ -62,6 +62,10 @@ class DiskReserveTest {
             isRefused("PUT", SYSTEM + "/passwords/weak", "'warn'");
             passes("PUT", SYSTEM + "/retention/transactions", "1000");
             passes("PUT", SYSTEM + "/retention", "{'days':7,'transactions':100}");
+            assertThat(server.send("POST", "/api/v1/keys/after-theft?new-key=a", "")
+                            .body()
+                            .toString())
+                    .contains("disk space", "rotate signing --at-once");
             passes("POST", "/api/v1/keys/signing/rotate?at-once=true", "");
 
             server.restart(() -> {});

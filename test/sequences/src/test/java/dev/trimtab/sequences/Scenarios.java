@@ -54,7 +54,8 @@ final class Scenarios {
                         new KeysFeature.Local(
                                 new DataKeys(KeyLog.inMemory(), TreeMap::new, InstantSource.system()),
                                 data,
-                                Optional.empty())),
+                                Optional.empty(),
+                                false)),
                 folder);
     }
 

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What a thief of a node's disk knows, and the server cannot change by itself. It names no value. */
-record ExposedSecrets(Targets targets, ServerCredentials credentials) {
+record ExposedSecrets(Targets targets, ServerCredentials credentials, boolean isCluster) {
     private static final int TARGETS_NAMED = 5;
 
     private record Leaf(String model, String path) {}
@@ -28,6 +28,13 @@ record ExposedSecrets(Targets targets, ServerCredentials credentials) {
     /** One line for each set of credentials, for each secret of {@code system}, and for each secret leaf of the other models. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
+        if (isCluster) {
+            lines.add(
+                    "the node file or cluster certificate, which administers the cluster while any node trusts its CA. "
+                            + "If you have not changed the CA since the theft: run 'trimtab cluster new-ca FILE' and "
+                            + "'trimtab cluster issue NODES --ca FILE --new-key --into FOLDER', stop all nodes, "
+                            + "start them with the new files, and run 'trimtab keys after-theft' again");
+        }
         try {
             credentials.names().forEach(name -> lines.add("credentials " + name));
         } catch (IOException e) {

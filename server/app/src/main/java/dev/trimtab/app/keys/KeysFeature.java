@@ -47,7 +47,7 @@ public final class KeysFeature implements Feature {
      * @param credentials has the folders of credentials
      * @param backups the folder of the scheduled ones
      */
-    public record Local(DataKeys data, Path credentials, Optional<Path> backups) {}
+    public record Local(DataKeys data, Path credentials, Optional<Path> backups, boolean isCluster) {}
 
     public KeysFeature(Kernel kernel, Audit audit, Backups backups, Supplier<List<RotatingKey>> others, Local local) {
         this.kernel = kernel;

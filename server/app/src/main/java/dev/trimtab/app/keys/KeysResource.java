@@ -133,6 +133,12 @@ record KeysResource(
     /** The data key comes first: the others are stored under it. */
     RotationDto afterTheft(Call<?> call) {
         requireAdministrator(call);
+        if (local.data().isDiskShort()) {
+            throw new Failure.FailedPrecondition(
+                            "the server has too little disk space to rewrite its data with a new key, so nothing was changed. "
+                                    + "Make room and try again. Until then, 'trimtab keys rotate signing --at-once' ends every session, and you can disable users and revoke tokens")
+                    .asException();
+        }
         local.data().settleKeyFile();
         Keyring keyring = local.data().keyring();
         var stolen = new ExposedKeys(kernel.store());
@@ -145,7 +151,9 @@ record KeysResource(
                             .asException();
                 });
         List<String> exposed = new ExposedSecrets(
-                        kernel.targets(), new ServerCredentials(local.credentials(), kernel.targets()))
+                        kernel.targets(),
+                        new ServerCredentials(local.credentials(), kernel.targets()),
+                        local.isCluster())
                 .lines();
         List<String> said = new ArrayList<>(List.of(rotateData(stolen.ids())));
         others.get().forEach(key -> said.add(key.rotate(true)));

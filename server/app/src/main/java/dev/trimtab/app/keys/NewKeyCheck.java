@@ -25,7 +25,7 @@ record NewKeyCheck(Keyring keyring, ExposedKeys exposed) {
         if (Duration.between(keyring.wrapperSince(), now).abs().compareTo(AGE_MAX) > 0) {
             return notNew("it has been in use for more than an hour");
         }
-        return exposed.find(id).flatMap(event -> notNew("the file had it " + event.when()));
+        return exposed.find(id).flatMap(event -> notNew("a node had it " + event.when()));
     }
 
     private static Optional<String> notNew(String why) {

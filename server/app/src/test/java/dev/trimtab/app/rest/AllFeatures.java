@@ -35,6 +35,7 @@ public final class AllFeatures {
                 new KeysFeature.Local(
                         new DataKeys(KeyLog.inMemory(), TreeMap::new, InstantSource.system()),
                         folder,
-                        Optional.empty()));
+                        Optional.empty(),
+                        false));
     }
 }

@@ -39,6 +39,10 @@ public final class DataKeys {
         return keyring;
     }
 
+    public boolean isDiskShort() {
+        return store.isDiskShort();
+    }
+
     /** Asks them now. */
     public SortedMap<String, Optional<NodeKeys>> members() {
         return members.get();

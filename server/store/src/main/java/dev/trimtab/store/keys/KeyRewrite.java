@@ -12,6 +12,7 @@ import dev.trimtab.store.raft.Reencryption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -143,30 +144,32 @@ public final class KeyRewrite implements Controller {
     }
 
     private NodeKeys.KeyFile readKeyFile() {
-        boolean opens = false;
+        List<String> ids = List.of();
         try {
             KeyWrapper read = keyFile.get();
-            opens = read.ids().contains(keyring.wrapper().id());
+            ids = read.ids();
             keyring.use(read);
             if (isSingleNode) {
                 keyring.switchToOfferedKey();
             }
             return describeKeyFile();
         } catch (IOException | StartException e) {
-            return new NodeKeys.KeyFile("", opens, String.valueOf(e.getMessage()));
+            return new NodeKeys.KeyFile("", ids.contains(keyring.wrapper().id()), String.valueOf(e.getMessage()), ids);
         }
     }
 
     private NodeKeys.KeyFile describeKeyFile() {
+        List<String> ids = keyring.keyFile().ids();
         return keyring.offeredKey()
-                .map(id -> new NodeKeys.KeyFile(id, true, ""))
+                .map(id -> new NodeKeys.KeyFile(id, true, "", ids))
                 .orElseGet(() -> new NodeKeys.KeyFile(
                         "",
                         true,
                         "the key file begins with key " + keyring.keyFile().id()
                                 + ", which was replaced and only decrypts; key "
                                 + keyring.wrapper().id()
-                                + " stays in use. Put the newest key file back, or make a new one"));
+                                + " stays in use. Put the newest key file back, or make a new one",
+                        ids));
     }
 
     private NodeKeys advance(DataKey active) throws IOException {

@@ -1,5 +1,7 @@
 package dev.trimtab.store.keys;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +26,14 @@ public record NodeKeys(
      * @param offered id of its first key; empty if there is a problem
      * @param opens whether the node could start with it
      * @param problem why it is not used; empty if it is good
+     * @param ids of all its keys; empty if it cannot be read
      */
-    public record KeyFile(String offered, boolean opens, String problem) {}
+    public record KeyFile(String offered, boolean opens, String problem, List<String> ids) {}
+
+    /** Ids of the keys that a thief of its disk would have. */
+    Stream<String> held() {
+        return Stream.concat(file == null ? Stream.empty() : file.ids().stream(), Stream.of(keyFile));
+    }
 
     /** Id of the key that it is ready to wrap with; empty for none. */
     public String offered() {

@@ -45,6 +45,11 @@ public final class Reencryption implements KeyLog {
     }
 
     @Override
+    public boolean isDiskShort() {
+        return space.isShort();
+    }
+
+    @Override
     public void fillLog() throws IOException {
         log.fill();
     }

@@ -7,6 +7,11 @@ import java.io.UncheckedIOException;
 public interface KeyLog {
     Keyring keyring();
 
+    /** Whether the disk is too full for {@link #publish}. */
+    default boolean isDiskShort() {
+        return false;
+    }
+
     /** Gives all members a later version of the keyring. */
     void publish(WrappedKeyring changed);
 
