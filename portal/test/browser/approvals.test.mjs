@@ -92,7 +92,7 @@ it('is proposed by somebody who may only propose, and committed by a writer', as
   await author.getByText('Proposed by novice').waitFor();
   assert.equal(await author.getByRole('button', { name: 'Commit' }).count(), 0);
 
-  const page = await portal.signedIn(new URL(author.url()).pathname.slice(1));
+  const page = await portal.signedIn(author.url().split('/portal/')[1]);
   await page.getByLabel('Your comment').fill('well done');
   await portal.picture(page, 'proposal');
   await page.getByRole('button', { name: 'Commit' }).click();
